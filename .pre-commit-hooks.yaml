@@ -1,4 +1,4 @@
-# Quorate judges objects together, so it needs all files and not only the changed ones.
+# Quorate judges objects together, so it needs all files and not only the changed ones. It also runs if a commit only deletes files.
 - id: quorate
   name: quorate
   description: Checks that quorum-based systems stay available on Kubernetes
@@ -6,4 +6,4 @@
   args: [.]
   language: system
   pass_filenames: false
-  files: \.(ya?ml|json|tpl)$
+  always_run: true
