@@ -975,6 +975,25 @@ fn a_baseline_accepts_old_findings_in_moved_files() {
 }
 
 #[test]
+fn a_baseline_counts_for_each_variant_alone() {
+    let (broken, sound) = (members(4), members(5));
+    let folder = folder(&[("dev/zk.yaml", broken.as_bytes()), ("prod/zk.yaml", sound.as_bytes()), ("ci/README", b"")]);
+    quorate(folder.path(), &["check", "--write-baseline", "ci/old.json", "."]);
+    let even = |paths: &[&str]| {
+        let codes = codes(folder.path(), &[&["--baseline", "ci/old.json"], paths].concat());
+        codes.iter().filter(|code| *code == "even-members").count()
+    };
+    assert_eq!(even(&["."]), 0);
+    fs::write(folder.path().join("prod/zk.yaml"), &broken).unwrap();
+    assert_eq!((even(&["."]), even(&["prod"])), (1, 1), "dev had the finding, but not prod");
+    fs::write(folder.path().join("dev/zk.yaml"), &sound).unwrap();
+    assert_eq!(even(&["."]), 1);
+    // The object moves out of a file that stays.
+    fs::write(folder.path().join("dev/zk.yaml"), "").unwrap();
+    assert_eq!(even(&["prod"]), 0);
+}
+
+#[test]
 fn a_change_is_checked_against_a_revision() {
     let folder = folder(&[("zk/zk.yaml", members(7).as_bytes())]);
     let git = |arguments: &[&str]| {
