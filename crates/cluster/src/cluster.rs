@@ -1,8 +1,9 @@
 //! A cluster in memory. It finds objects by kind, namespace and name.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use foldhash::HashMap;
 use serde_json::{Map, Value};
 
 use crate::convert::convert;
@@ -50,7 +51,7 @@ impl Cluster {
             }
         }
         // Only now, all definitions are known, and with them the scope of every kind.
-        let mut index: HashMap<String, Namespaces> = HashMap::new();
+        let mut index: HashMap<String, Namespaces> = HashMap::default();
         let mut refusals = refused.iter().map(|r| r.position).peekable();
         for (position, object) in objects.iter_mut().enumerate() {
             if refusals.next_if_eq(&position).is_some() {
@@ -152,7 +153,7 @@ impl Cluster {
 /// Returns the key for objects of one group and kind. Objects in different versions of it are kept together.
 fn index_key(api_version: &str, kind: &str) -> String {
     let (group, _) = split_api_version(api_version);
-    format!("{group}/{kind}")
+    [group, "/", kind].concat()
 }
 
 pub(crate) fn name_of(object: &Value) -> &str {

@@ -5,9 +5,10 @@
 //! are guessed.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use foldhash::HashMap;
 use serde_json::Value;
 use strsim::osa_distance;
 
@@ -92,7 +93,7 @@ const SERVED: &str = include_str!("../data/served.tsv");
 const REMOVED: &str = include_str!("../data/removed.tsv");
 
 static TABLES: LazyLock<Tables> = LazyLock::new(|| {
-    let mut tables = Tables { served: HashMap::new(), removed: HashMap::new() };
+    let mut tables = Tables { served: HashMap::default(), removed: HashMap::default() };
     for row in rows(SERVED) {
         if let [api_version, plural, kind, scope, scale] = row[..] {
             let resource = built_in(api_version, plural, kind, scope, scale == "scale", Origin::BuiltIn);

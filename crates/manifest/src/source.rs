@@ -129,9 +129,10 @@ fn chars(bytes: &[u8]) -> u32 {
     count_bytes(bytes, |byte| byte & 0xC0 != 0x80)
 }
 
-/// Counts the bytes of a stretch. Without checks for an overflow, the processor counts several at once.
+/// Counts the bytes of a stretch. With a counter of one byte, the processor counts many at once.
 fn count_bytes(bytes: &[u8], counts: impl Fn(u8) -> bool) -> u32 {
-    bytes.iter().fold(0, |count: u32, byte| count.wrapping_add(u32::from(counts(*byte))))
+    let count = |part: &[u8]| part.iter().fold(0, |count: u8, byte| count.wrapping_add(u8::from(counts(*byte))));
+    bytes.chunks(128).map(|part| u32::from(count(part))).sum()
 }
 
 /// Converts a size to 32 bits. It always fits, because inputs of 4 GiB and more never become a [`Source`].

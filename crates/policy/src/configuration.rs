@@ -110,8 +110,9 @@ fn sources<'a>(container: &'a Value, pod: &'a Value) -> Vec<Source<'a>> {
             all.push(Source { map, keys: Vec::new(), prefix: Some(text(from, "prefix")) });
         }
     }
+    let volumes = list(pod, "volumes");
     for mount in list(container, "volumeMounts") {
-        for volume in list(pod, "volumes").iter().filter(|volume| text(volume, "name") == text(mount, "name")) {
+        for volume in volumes.iter().filter(|volume| text(volume, "name") == text(mount, "name")) {
             let projected = volume.get("projected").map_or(&[][..], |projected| list(projected, "sources"));
             for source in [volume].into_iter().chain(projected).filter_map(|source| source.get("configMap")) {
                 let (items, path) = (list(source, "items"), text(mount, "subPath"));

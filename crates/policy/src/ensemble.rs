@@ -144,8 +144,9 @@ pub fn listed_services(set: &Node<'_>, system: &System) -> Result<BTreeMap<Strin
 
 /// Returns the host in an entry of a list of members, such as `zk-0=http://zk-0.zk:2380` or `1@kafka-0.kafka:9093`.
 pub fn host(entry: &str) -> &str {
-    let address = entry.rsplit(['=', '@', '/']).find(|part| !part.is_empty()).unwrap_or_default();
-    address.split(':').next().unwrap_or_default()
+    let entry = entry.trim_end_matches(['=', '@', '/']);
+    let address = &entry[entry.bytes().rposition(|byte| matches!(byte, b'=' | b'@' | b'/')).map_or(0, |at| at + 1)..];
+    &address[..address.bytes().position(|byte| byte == b':').unwrap_or(address.len())]
 }
 
 /// Returns whether a file in the `ConfigMap` lists members, as ZooKeeper's `server.1=zk-0.zk:2888:3888` does. A `ConfigMap` that cannot be

@@ -361,8 +361,8 @@ impl<P: Policy> Evaluation<'_, '_, P> {
     /// Returns the response with these findings, at the levels that the settings and the owner give them.
     fn respond(&self, mut findings: Vec<Finding>, owner: Option<Owner<'_>>, scaled: Option<&ObjectRef>) -> Response {
         let owner = owner.filter(|_| self.shared.owned_objects == OwnedObjects::Warn);
-        let count = Path::fields(COUNT);
         for finding in &mut findings {
+            let count = Path::fields(COUNT);
             if finding.object.is_none() && finding.path != count {
                 // The count is in the Scale that was sent, everything else in the scaled object.
                 finding.object = scaled.cloned();

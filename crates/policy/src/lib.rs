@@ -40,6 +40,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use workload::catalogue::{ContainerFacts, System, system_of};
 use workload::container::Container;
+use workload::member::Members;
 use workload::{FieldError, Node, kind};
 
 pub use cluster::{Cluster, Host, LookupError, Namespace};
@@ -291,10 +292,18 @@ impl Review<'_> {
 
     /// Returns how the members of the StatefulSet at `set` decide, and how that is known.
     pub fn quorum(&self, set: &Node<'_>) -> Result<Quorum, FieldError> {
-        let judged = self.request.completed_object();
-        let is_judged = set.value().zip(judged).is_some_and(|(set, judged)| ptr::eq(set, judged));
-        let other = Recognised::default();
-        quorum::of(set, self.shared, self.namespace, if is_judged { &self.request.recognised } else { &other })
+        quorum::of(set, self.shared, self.namespace, self.recognised(set).unwrap_or(&Recognised::default()))
+    }
+
+    /// Returns the members of the judged StatefulSet.
+    pub fn members(&self) -> Result<Members, FieldError> {
+        let read = || Members::read(&self.object);
+        self.recognised(&self.object).map_or_else(read, |known| known.members.get_or_init(read).clone())
+    }
+
+    /// Returns the facts that policies have found about `set`, if it is the object of the request.
+    fn recognised(&self, set: &Node<'_>) -> Option<&Recognised> {
+        ptr::eq(set.value()?, self.request.completed_object()?).then_some(&self.request.recognised)
     }
 
     /// Returns how the members of an ensemble decide, if the judged object is a pod that belongs to it without a `StatefulSet`. `None` if a

@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 
 use workload::catalogue::{self, Model, System};
 use workload::configuration::Configuration;
+use workload::member::Members;
 use workload::selector::{Answer, Labels};
 use workload::{FieldError, Node, glob};
 
@@ -84,11 +85,11 @@ impl Quorum {
             Origin::Settings(index) => format!("by the policy's settings, systems[{index}]"),
             Origin::Declaration => format!("by its annotation {QUORUM}"),
             Origin::Catalogue { system, image } => {
-                format!("by the catalogue: the container with image {image} is {system}")
+                ["by the catalogue: the container with image ", image, " is ", system].concat()
             }
             Origin::Unknown => "by the setting unknown: nothing else says".to_owned(),
         };
-        format!("{model}, {origin}")
+        [model, ", ", &origin].concat()
     }
 }
 
@@ -114,9 +115,12 @@ fn annotation<'a>(set: &Node<'a>, key: &str) -> Result<Node<'a>, FieldError> {
 /// A system of the catalogue, and the position of the container that runs it.
 type Known = Option<(&'static System, usize)>;
 
-/// The answers of the catalogue about one StatefulSet, whatever the settings are. Each is found once.
+/// The facts about one StatefulSet that do not depend on settings. Each is found once for all policies.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Recognised {
+    pub(crate) members: OnceCell<Result<Members, FieldError>>,
+    /// The answer of [`of`] with the default settings.
+    by_default: OnceCell<Result<Quorum, FieldError>>,
     by_manifest: OnceCell<Known>,
     /// The same with the configuration in `ConfigMaps`.
     by_configuration: OnceCell<Known>,
@@ -145,6 +149,18 @@ impl Recognised {
 
 /// Returns how the members of the StatefulSet decide. The first source that knows the model counts.
 pub(crate) fn of(
+    set: &Node<'_>,
+    shared: &CommonSettings,
+    namespace: &Namespace<'_>,
+    recognised: &Recognised,
+) -> Result<Quorum, FieldError> {
+    let read = || read(set, shared, namespace, recognised);
+    let is_default =
+        shared.systems.is_empty() && shared.declarations == Declarations::Trust && shared.unknown == Model::None;
+    if is_default { recognised.by_default.get_or_init(read).clone() } else { read() }
+}
+
+fn read(
     set: &Node<'_>,
     shared: &CommonSettings,
     namespace: &Namespace<'_>,

@@ -1,9 +1,10 @@
 //! The objects of one environment, as they are in the cluster after everything is applied.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cluster::{Cluster, DEFAULT_NAMESPACE};
+use foldhash::HashSet;
 use policy::cluster::{DISRUPTION_BUDGETS, Listed};
 use policy::{LookupError, ObjectRef};
 use serde_json::Value;

@@ -35,7 +35,9 @@ impl Count {
     /// Returns the count with other paths.
     fn map(self, path: impl Fn(&Path) -> PathBuf) -> Self {
         match self {
-            Self::InFiles(files) => Self::InFiles(files.into_iter().map(|(file, count)| (path(&file), count)).collect()),
+            Self::InFiles(files) => {
+                Self::InFiles(files.into_iter().map(|(file, count)| (path(&file), count)).collect())
+            }
             total @ Self::Total(_) => total,
         }
     }
@@ -128,9 +130,8 @@ impl Baseline {
             let object = ObjectRef { namespace, ..diagnostic.object.clone() };
             let before = identity(&Diagnostic { object, ..diagnostic.clone() });
             // Some environments that had it may be gone, and older baselines name only one.
-            let mut take = |name: &String| {
-                self.findings.get_mut(name).is_some_and(|count| count.take(&file, &diagnostic.object))
-            };
+            let mut take =
+                |name: &String| self.findings.get_mut(name).is_some_and(|count| count.take(&file, &diagnostic.object));
             identities(diagnostic).iter().filter(|name| take(name)).count() > 0 || take(&before)
         });
     }

@@ -280,7 +280,8 @@ impl Checker {
             (systems, findings.filter(|report| !report.is_empty()).collect::<Vec<_>>())
         };
         let (systems, findings): (Vec<_>, Vec<_>) = applied.namespaces.par_iter().map(judge).unzip();
-        let mut report = Report { systems: systems::join_namespaces(systems.concat()), ..Report::default() };
+        let mut report =
+            Report { systems: systems::join_namespaces(systems.into_iter().flatten().collect()), ..Report::default() };
         report.systems.extend(systems::custom_resources(&applied, &report.systems));
         report.notes.extend(applied.unreadable().chain(applied.duplicates()));
         join(findings.into_iter().flatten().collect(), &mut report);

@@ -46,8 +46,9 @@ impl Judge<'_> {
         let source = applied.created.source(position);
         report.diagnostics.extend(removed_api_version(applied, position));
         let value = applied.value(position);
-        let treatment = treatment(value, self.scope);
-        if treatment == Treatment::Ignore || applied.repeated.contains(&position) {
+        let is_repeated = applied.repeated.contains(&position);
+        let treatment = if is_repeated { Treatment::Ignore } else { treatment(value, self.scope) };
+        if treatment == Treatment::Ignore {
             return report;
         }
         let request = request(applied, position);
@@ -98,10 +99,12 @@ impl Judge<'_> {
                 report.diagnostics.push(self.about(source, (*name).into(), NOT_JUDGED, level, message));
             }
             not_judged = not_judged.or(reason);
-            notes.extend(more.into_iter().filter(|_| source == position));
+            for note in more {
+                if source == position && !notes.contains(&note) {
+                    notes.push(note);
+                }
+            }
         }
-        let mut told = BTreeSet::new();
-        notes.retain(|note| told.insert(note.clone()));
         let note = |path: &str, kind, message| applied.note(source, path, kind, message);
         let unread = unread.into_iter().map(|(path, is)| (path, is + ": the rules that need it did not run"));
         report.notes.extend(unread.map(|(path, message)| note(&path, NoteKind::NotJudged, message)));

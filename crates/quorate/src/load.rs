@@ -150,7 +150,7 @@ impl Text {
         *self = Self {
             document: Some(fields.index()),
             has_variables: text.contains("${"),
-            is_templated: text.starts_with(SOURCE) || text.contains(&format!("\n{SOURCE}")),
+            is_templated: text.contains(SOURCE) && text.lines().any(|line| line.starts_with(SOURCE)),
         };
     }
 }

@@ -1,9 +1,9 @@
 //! Joins what was found about all objects, and then in all environments. Each fact is reported once.
 
-use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 use std::sync::Arc;
 
+use foldhash::{HashMap, HashSet};
 use operators::codes::MALFORMED;
 use policy::ensemble::ENSEMBLE_SUBJECT;
 
@@ -13,7 +13,7 @@ use crate::input::{Content, Input};
 
 /// Adds what was found about the objects of one environment to its report.
 pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
-    let mut known: HashMap<_, usize> = HashMap::new();
+    let mut known: HashMap<_, usize> = HashMap::default();
     for report in reports {
         all.notes.extend(report.notes);
         all.problems.extend(report.problems);
@@ -44,14 +44,14 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
 /// A finding about a file that several environments share counts only if all of them have it. Otherwise, only one variant lacks something.
 /// Kustomizations do not share files in this sense, because each may change them.
 pub(crate) fn merge(inputs: &[Input], environments: &Environments, reports: Vec<Report>, report: &mut Report) {
-    let mut sharers: HashMap<usize, usize> = HashMap::new();
+    let mut sharers: HashMap<usize, usize> = HashMap::default();
     for input in environments.all.iter().flatten() {
         *sharers.entry(*input).or_default() += 1;
     }
     // By fact: the positions of its findings, the last environment that has it, and the number of such environments.
-    let mut facts: HashMap<_, (Vec<usize>, usize, usize)> = HashMap::new();
+    let mut facts: HashMap<_, (Vec<usize>, usize, usize)> = HashMap::default();
     let mut found: Vec<Option<Diagnostic>> = Vec::new();
-    let (mut told, mut systems) = (HashSet::new(), HashSet::new());
+    let (mut told, mut systems) = (HashSet::default(), HashSet::default());
     for (environment, own) in reports.into_iter().enumerate() {
         for diagnostic in own.diagnostics {
             let (positions, last, count) =

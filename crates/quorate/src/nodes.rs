@@ -3,9 +3,10 @@
 //! Follows `kubectl drain --ignore-daemonsets --delete-emptydir-data` (`filters.go` in `k8s.io/kubectl/pkg/drain`) and the API server's
 //! answer to an eviction (`pkg/registry/core/pod/storage/eviction.go`).
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use foldhash::HashMap;
 use policy::quorum::majority;
 use policy::{Disruption, ObjectRef};
 use serde::Serialize;
@@ -164,38 +165,40 @@ struct Budget {
 }
 
 fn name(object: &Value) -> Name {
-    let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned();
-    Name { namespace: text("/metadata/namespace"), name: text("/metadata/name") }
+    let text = |field| Node::root(object).value_at(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    Name { namespace: text("metadata.namespace"), name: text("metadata.name") }
 }
 
 impl Pod {
     /// Returns the pod, if a node has it and it still runs.
     fn read(value: &Value) -> Option<Self> {
-        let text = |pointer: &str| value.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
-        let node = text("/spec/nodeName");
-        let phase = text("/status/phase");
+        let text = |field| Node::root(value).value_at(field).and_then(Value::as_str).unwrap_or_default();
+        let node = text("spec.nodeName");
+        let phase = text("status.phase");
         if node.is_empty() || matches!(phase, "Succeeded" | "Failed") {
             return None;
         }
-        let owners = value.pointer("/metadata/ownerReferences").and_then(Value::as_array).into_iter().flatten();
+        let owners =
+            Node::root(value).value_at("metadata.ownerReferences").and_then(Value::as_array).into_iter().flatten();
         let controller = owners.into_iter().find(|owner| owner["controller"] == true);
         let field = |owner: &Value, name: &str| owner[name].as_str().unwrap_or_default().to_owned();
         let owner = controller.map(|owner| ObjectRef {
             api_version: field(owner, "apiVersion"),
             kind: field(owner, "kind"),
-            namespace: Some(text("/metadata/namespace").to_owned()),
+            namespace: Some(text("metadata.namespace").to_owned()),
             name: Some(field(owner, "name")),
         });
-        let conditions = value.pointer("/status/conditions").and_then(Value::as_array).into_iter().flatten();
+        let conditions =
+            Node::root(value).value_at("status.conditions").and_then(Value::as_array).into_iter().flatten();
         let root = Node::root(value);
-        let is_mirror = value.pointer("/metadata/annotations/kubernetes.io~1config.mirror").is_some();
+        let is_mirror = value["metadata"]["annotations"].get("kubernetes.io/config.mirror").is_some();
         Some(Self {
             name: name(value),
             node: node.to_owned(),
             labels: Labels::new(&root.string_map_at("metadata.labels").unwrap_or_default()),
             is_ready: conditions.into_iter().any(|it| it["type"] == "Ready" && it["status"] == "True"),
             is_left: is_mirror || owner.as_ref().is_some_and(|owner| owner.kind == "DaemonSet"),
-            is_free: phase == "Pending" || value.pointer("/metadata/deletionTimestamp").is_some(),
+            is_free: phase == "Pending" || Node::root(value).value_at("metadata.deletionTimestamp").is_some(),
             owner,
         })
     }
@@ -203,13 +206,13 @@ impl Pod {
 
 impl Budget {
     fn read(value: &Value) -> Option<Self> {
-        let number = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64).unwrap_or_default();
-        let (required, healthy) = (number("/status/desiredHealthy"), number("/status/currentHealthy"));
-        let policy = value.pointer("/spec/unhealthyPodEvictionPolicy").and_then(Value::as_str);
+        let number = |field| Node::root(value).value_at(field).and_then(Value::as_i64).unwrap_or_default();
+        let (required, healthy) = (number("status.desiredHealthy"), number("status.currentHealthy"));
+        let policy = Node::root(value).value_at("spec.unhealthyPodEvictionPolicy").and_then(Value::as_str);
         Some(Self {
             name: name(value),
             selector: Node::root(value).dig("spec.selector").and_then(|selector| Selector::read(&selector)).ok()?,
-            allowed: number("/status/disruptionsAllowed"),
+            allowed: number("status.disruptionsAllowed"),
             required,
             healthy,
             holds_unready: policy != Some("AlwaysAllow") && (healthy < required || required == 0),
@@ -260,12 +263,12 @@ impl State {
 
     /// Returns each node with the result of a drain.
     fn drains(&self, systems: &[System]) -> Vec<NodeState> {
-        let mut members: HashMap<&ObjectRef, &System> = HashMap::new();
+        let mut members: HashMap<&ObjectRef, &System> = HashMap::default();
         for system in systems.iter().filter(|system| !system.is_source) {
             members.extend(system.objects.iter().map(|it| (&it.object, system)));
         }
         // By the name of the system: the members that are ready now.
-        let mut ready: HashMap<&str, i64> = HashMap::new();
+        let mut ready: HashMap<&str, i64> = HashMap::default();
         for pod in self.nodes.values().flatten().filter(|pod| pod.is_ready) {
             if let Some(system) = pod.owner.as_ref().and_then(|owner| members.get(owner)) {
                 *ready.entry(&system.name).or_default() += 1;
@@ -282,7 +285,7 @@ impl State {
         ready: &HashMap<&str, i64>,
     ) -> NodeState {
         let (mut blocked_by, mut can_be_drained) = (Vec::new(), self.knows_pods.then_some(true));
-        let mut spent: HashMap<&Name, i64> = HashMap::new();
+        let mut spent: HashMap<&Name, i64> = HashMap::default();
         // By the name of the system: the members that are evicted at once.
         let mut evicted: BTreeMap<&str, (&System, i64)> = BTreeMap::new();
         for pod in pods.iter().filter(|pod| !pod.is_left) {

@@ -46,7 +46,7 @@ fn obstacle(bytes: &[u8]) -> Option<&'static str> {
         return Some(GIT_CRYPT);
     }
     let is_utf16 = bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff");
-    if !is_utf16 && bytes.iter().take(BEGINNING).any(|byte| *byte == 0) {
+    if !is_utf16 && bytes[..bytes.len().min(BEGINNING)].contains(&0) {
         return Some(BINARY);
     }
     // In a Secret, SOPS usually leaves the kind readable.

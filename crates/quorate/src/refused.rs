@@ -60,13 +60,13 @@ fn correct_api_version(object: &mut Value) -> Option<Refusal> {
 
 /// Returns the fault of a workload without a name.
 pub(crate) fn without_name(object: &Value) -> Option<Refusal> {
-    let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
-    let is_workload = matches!(text("/kind"), "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet");
-    let has_name = ["/metadata/name", "/metadata/generateName"].iter().any(|pointer| !text(pointer).is_empty());
-    (is_workload && text("/apiVersion").starts_with("apps/") && !has_name).then(|| Refusal {
+    let text = |field| Node::root(object).text_at(field).unwrap_or_default();
+    let is_workload = matches!(text("kind"), "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet");
+    let has_name = || !text("metadata.name").is_empty() || !text("metadata.generateName").is_empty();
+    (is_workload && text("apiVersion").starts_with("apps/") && !has_name()).then(|| Refusal {
         code: "missing-name",
         path: "/metadata",
-        message: format!("the {} has no name", text("/kind")),
+        message: format!("the {} has no name", text("kind")),
         advice: "set metadata.name".to_owned(),
     })
 }

@@ -1,9 +1,9 @@
 //! Decides which objects are judged.
 
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use clap::ValueEnum;
+use foldhash::{HashMap, HashSet};
 use serde::Deserialize;
 use serde_json::Value;
 use workload::catalogue::recognise_pod;
@@ -57,14 +57,14 @@ pub(crate) fn treatment(object: &Value, scope: Scope) -> Treatment {
 /// `kubectl get all -o yaml` shows a workload together with its pods. Each mistake is then reported once, at the workload. An owner
 /// that somebody wrote by hand hides nothing: the containers must be those of the template.
 pub(crate) fn repeated(objects: &[Arc<Value>]) -> HashSet<usize> {
-    let mut templates: HashMap<(&str, &str, &str), &Value> = HashMap::new();
+    let mut templates: HashMap<(&str, &str, &str), &Value> = HashMap::default();
     for object in objects {
         if let Some(template) = template(object) {
             let name = object["metadata"]["name"].as_str().unwrap_or_default();
             templates.insert((namespace(object), object["kind"].as_str().unwrap_or_default(), name), template);
         }
     }
-    let mut repeated = HashSet::new();
+    let mut repeated = HashSet::default();
     for (position, object) in objects.iter().enumerate() {
         let Some(owner) = controller(object) else { continue };
         let Some(spec) = template(object).or_else(|| object.get("spec")) else { continue };
@@ -99,13 +99,12 @@ fn controller(object: &Value) -> Option<&Value> {
 /// Returns whether each container of `pod` is one of `template`, with the same image and rights.
 fn has_containers_of(pod: &Value, template: &Value) -> bool {
     ["initContainers", "containers"].into_iter().all(|list| {
-        let containers = |spec: &'_ Value| spec.get(list).and_then(Value::as_array).cloned().unwrap_or_default();
-        let known = containers(template);
+        let [own, known] = [pod, template].map(|spec| spec[list].as_array().map_or(&[][..], Vec::as_slice));
         let is_known = |container: &Value| {
             let fields = ["name", "image", "securityContext"];
             known.iter().any(|other| fields.iter().all(|field| container.get(field) == other.get(field)))
         };
-        containers(pod).iter().all(is_known)
+        own.iter().all(is_known)
     })
 }
 

@@ -1,8 +1,8 @@
 //! The map: which disruptions each system survives, by what all rules say about its objects.
 
-use std::collections::HashMap;
 use std::sync::LazyLock;
 
+use foldhash::HashMap;
 use operators::codes::MALFORMED;
 use policy::cluster::DISRUPTION_BUDGETS;
 use policy::quorum::tolerance;
@@ -60,11 +60,11 @@ static DECLARED: LazyLock<HashMap<(&str, &str), &[Disruption]>> = LazyLock::new(
 
 /// Adds to each system of an environment what it survives. `refused` are the findings about objects that the API server refuses.
 pub(crate) fn add(report: &mut Report, refused: &[Diagnostic]) {
-    let mut findings: HashMap<&ObjectRef, Vec<&Diagnostic>> = HashMap::new();
+    let mut findings: HashMap<&ObjectRef, Vec<&Diagnostic>> = HashMap::default();
     for finding in report.diagnostics.iter().chain(refused) {
         findings.entry(finding.judged()).or_default().push(finding);
     }
-    let mut unread: HashMap<&ObjectRef, &Note> = HashMap::new();
+    let mut unread: HashMap<&ObjectRef, &Note> = HashMap::default();
     for note in report.notes.iter().filter(|note| note.kind == NoteKind::NotJudged) {
         unread.extend(note.object.as_ref().map(|object| (object, note)));
     }

@@ -3,11 +3,13 @@
 //! A system is made of StatefulSets, of the custom resources that operators create them from, and of their PodDisruptionBudgets. An input
 //! that cannot be rendered may have systems, so it is listed, too.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path as FilePath, PathBuf};
 use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
+use foldhash::{HashMap, HashSet};
 use manifest::Location;
 use policy::cluster::{DISRUPTION_BUDGETS, PODS};
 use policy::ensemble::listed_services;
@@ -82,7 +84,7 @@ impl Policy for See {
             // An arbiter is a part of the system that it votes in.
             system: quorum.system.map(|system| system.part_of.unwrap_or(system.id).to_owned()),
             votes: quorum.is_known().then(|| quorum.votes()),
-            members: Members::read(&review.object).ok().map(|set| set.replicas + others),
+            members: review.members().ok().map(|set| set.replicas + others),
             first: ensembles.first(name).unwrap_or(name).to_owned(),
             services: services(review, quorum.system)?,
         };
@@ -153,7 +155,7 @@ impl Observer {
             let kind = (group(&applied.objects[**position]), applied.identities[**position].kind.as_str());
             [("apps", "StatefulSet"), ("", PODS.kind)].contains(&kind)
                 && is_used
-                && treatment(applied.value(**position), Scope::Stateful) != Treatment::Ignore
+                && treatment(applied.value(**position), Scope::All) != Treatment::Ignore
         };
         for position in positions.iter().filter(has_members) {
             let request = request(applied, *position);
@@ -252,14 +254,14 @@ impl Ensembles<'_> {
         let existing: HashMap<&ObjectRef, usize> =
             existing.map(|position| (&applied.identities[*position], *position)).collect();
         let has_volumes = |position: &usize| {
-            let list = |pointer| applied.value(*position).pointer(pointer).and_then(Value::as_array);
+            let list = |field| applied.value(*position)["spec"][field].as_array();
             let is_kept =
                 |volume: &Value| ["hostPath", "persistentVolumeClaim"].iter().any(|it| volume.get(it).is_some());
             // An operator's own sets have only the fields that rules read.
             applied.created.get(*position).is_some()
-                || list("/spec/volumeClaimTemplates").is_some_and(|claims| !claims.is_empty())
+                || list("volumeClaimTemplates").is_some_and(|claims| !claims.is_empty())
                 // Those of a pod without a workload.
-                || list("/spec/volumes").is_some_and(|volumes| volumes.iter().any(is_kept))
+                || list("volumes").is_some_and(|volumes| volumes.iter().any(is_kept))
         };
         let is_set =
             |position: &&usize| ["StatefulSet", PODS.kind].contains(&applied.identities[**position].kind.as_str());
@@ -273,7 +275,7 @@ impl Ensembles<'_> {
             let has_volumes = ensemble.objects.iter().filter(is_set).all(|it| has_volumes(it) && has_data(it));
             // The rules of a StatefulSet say nothing about the members in another one.
             let sets = ensemble.objects.iter().filter(|it| applied.identities[**it].kind == "StatefulSet").count();
-            let (mut objects, mut seen) = (Vec::new(), HashSet::new());
+            let (mut objects, mut seen) = (Vec::new(), HashSet::default());
             for position in ensemble.objects {
                 let twin = existing.get(&applied.identities[position]).copied();
                 let own = [applied.created.source(position)].into_iter().chain(twin);
@@ -300,7 +302,7 @@ impl Ensembles<'_> {
 /// Joins the systems whose members list each other across namespaces.
 pub(crate) fn join_namespaces(systems: Vec<System>) -> Vec<System> {
     let mut joined: Vec<System> = Vec::with_capacity(systems.len());
-    let mut first: HashMap<(Option<&str>, BTreeSet<String>), usize> = HashMap::new();
+    let mut first: HashMap<(Option<&str>, BTreeSet<String>), usize> = HashMap::default();
     for system in systems {
         let position = joined.len();
         if !system.services.is_empty() {
@@ -320,7 +322,7 @@ pub(crate) fn join_namespaces(systems: Vec<System>) -> Vec<System> {
 
 /// Returns whether a container mounts a volume where this system keeps its data. If the place is not known, it may.
 fn mounts_data(object: &Value, system: &workload::catalogue::System) -> bool {
-    let pod = object.pointer("/spec/template/spec").or_else(|| object.get("spec"));
+    let pod = object["spec"]["template"].get("spec").or_else(|| object.get("spec"));
     let containers = pod.and_then(|pod| pod.get("containers")?.as_array()).into_iter().flatten();
     !system.storage().is_kept()
         || containers.into_iter().any(|container| {
@@ -359,7 +361,8 @@ fn of_objects(applied: &Applied, positions: &[usize]) -> Option<System> {
 
 /// Returns the systems that custom resources stand for, without those in `systems`.
 pub(crate) fn custom_resources(applied: &Applied, systems: &[System]) -> Vec<System> {
-    let known: HashSet<&ObjectRef> = systems.iter().flat_map(|it| &it.objects).map(|it| &it.object).collect();
+    let known: LazyCell<HashSet<&ObjectRef>, _> =
+        LazyCell::new(|| systems.iter().flat_map(|it| &it.objects).map(|it| &it.object).collect());
     let others = (0..applied.objects.len()).filter(|position| applied.created.get(*position).is_none());
     let others = others.filter_map(|position| custom_resource(applied, position));
     others.filter(|system| system.objects.iter().all(|it| !known.contains(&it.object))).collect()
@@ -428,7 +431,7 @@ pub(crate) fn deployed(contents: &[Contents]) -> Places {
         .filter_map(|(object, value)| Some((object, folders(value)?)))
         .collect();
     if deployers.is_empty() {
-        return Places::new();
+        return Places::default();
     }
     let files: HashSet<&Arc<str>> = objects().map(|(object, _)| &object.file).collect();
     let files: Vec<PathBuf> = files.into_iter().map(|file| absolute(FilePath::new(&**file))).collect();

@@ -20,14 +20,14 @@ struct Positions(Named<Vec<usize>>);
 impl Positions {
     fn add(&mut self, labels: &Labels, position: usize) {
         for (key, value) in labels.iter() {
-            self.0.get_or_add(&format!("{key}={value}"), Vec::new).push(position);
+            self.0.get_or_add(&[key, "=", value].concat(), Vec::new).push(position);
         }
     }
 
     /// Returns the positions of all objects that `selector` may match; `None` if these may be all.
     fn candidates(&self, selector: &Selector) -> Option<Vec<usize>> {
         let with_value = |requirement: &Requirement| -> Vec<&Vec<usize>> {
-            let labels = requirement.values.iter().map(|value| format!("{}={value}", requirement.key));
+            let labels = requirement.values.iter().map(|value| [&requirement.key, "=", value].concat());
             labels.filter_map(|label| self.0.get(&label)).collect()
         };
         let requires_value = |it: &&Requirement| it.operator == Operator::In && is_from_template(&it.key);

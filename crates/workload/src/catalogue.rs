@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::configuration::Configuration;
 use crate::glob;
+use crate::node::field;
 
 /// The way in which the members of a system decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -354,7 +355,7 @@ pub fn system(id: &str) -> Option<&'static System> {
 }
 
 /// The fields of a container by which the catalogue recognises its system.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct ContainerFacts<'a> {
     /// The image as written; empty where it is absent.
     pub image: &'a str,
@@ -375,18 +376,19 @@ pub struct ContainerFacts<'a> {
 impl<'a> ContainerFacts<'a> {
     /// Reads a container of a pod spec. A field of a wrong type counts as absent: the rule that needs it reports it.
     pub fn read(container: &'a Value) -> Self {
-        let list = |field| container.get(field).and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
-        Self {
-            image: container.get("image").and_then(Value::as_str).unwrap_or_default(),
-            command: list("command"),
-            args: list("args"),
-            env: list("env"),
-            ports: list("ports"),
-            mounts: list("volumeMounts"),
-            name: "",
-            is_single: false,
-            configuration: None,
+        let mut facts = Self::default();
+        for (field, value) in container.as_object().into_iter().flatten() {
+            match (field.as_str(), value) {
+                ("image", Value::String(image)) => facts.image = image,
+                ("command", Value::Array(list)) => facts.command = list,
+                ("args", Value::Array(list)) => facts.args = list,
+                ("env", Value::Array(list)) => facts.env = list,
+                ("ports", Value::Array(list)) => facts.ports = list,
+                ("volumeMounts", Value::Array(list)) => facts.mounts = list,
+                _ => {}
+            }
         }
+        facts
     }
 
     /// Adds the labels of the pod.
@@ -440,8 +442,9 @@ impl<'a> ContainerFacts<'a> {
     /// Returns the last variable whose name matches. For the kubelet, a later entry replaces an earlier one of the same
     /// name, and `env` replaces `envFrom`.
     fn variable(&self, name: &str) -> Option<&'a Value> {
-        let named =
-            |entry: &&Value| entry.get("name").and_then(Value::as_str).is_some_and(|found| glob::matches(name, found));
+        let named = |entry: &&Value| {
+            field(entry, "name").and_then(Value::as_str).is_some_and(|found| glob::matches(name, found))
+        };
         let shared = self.configuration.map_or(&[][..], |configuration| &configuration.variables);
         self.env.iter().rev().find(named).or_else(|| shared.iter().rev().find(named))
     }
@@ -598,14 +601,16 @@ fn numbers(version: &str) -> Vec<u32> {
 /// `registry.example/mirror/bitnami/zookeeper`, and `bitnami/zookeeper` matches the last two. A `*` matches within one
 /// segment.
 pub fn is_repository(pattern: &str, repository: &str) -> bool {
-    let deeper = repository.split('/').count().checked_sub(pattern.split('/').count());
-    let mut segments = repository.split('/');
-    for _ in 0..deeper.unwrap_or(usize::MAX) {
-        if segments.next().is_none() {
-            return false;
-        }
+    // The last letter rules out most patterns of the catalogue.
+    if pattern
+        .bytes()
+        .next_back()
+        .is_some_and(|last| !b"*?".contains(&last) && repository.bytes().next_back() != Some(last))
+    {
+        return false;
     }
-    pattern.split('/').all(|part| segments.next().is_some_and(|segment| glob::matches(part, segment)))
+    let mut segments = repository.rsplit(['/']);
+    pattern.rsplit(['/']).all(|part| segments.next().is_some_and(|segment| glob::matches(part, segment)))
 }
 
 /// Returns whether the first segment of an image name is a registry, as `splitDockerDomain` does.

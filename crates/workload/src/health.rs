@@ -16,6 +16,9 @@ pub fn fact(
     probe: &Node<'_>,
     scripts: &str,
 ) -> Result<Option<(&'static ProbeFact, &'static str)>, FieldError> {
+    if probe.is_absent() || system.health().probes.is_empty() {
+        return Ok(None);
+    }
     let mut handlers = Vec::new();
     for name in HANDLERS {
         handlers.extend(Some(probe.get(name)?).filter(Node::is_present).map(|handler| (name, handler)));
@@ -75,6 +78,9 @@ fn port(container: &Container<'_>, port: &Node<'_>) -> Result<Option<i32>, Field
 
 /// Returns the commands of a shell script, without comments. A command goes on after a backslash or a pipe at the end of a line.
 fn commands(script: &str) -> Vec<String> {
+    if script.is_empty() {
+        return Vec::new();
+    }
     let script = script.replace("\\\n", " ").replace("|\n", "| ");
     script.lines().map(str::trim).filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
 }
@@ -82,6 +88,9 @@ fn commands(script: &str) -> Vec<String> {
 /// Returns whether a shell script can succeed in several places. Then one of them may be for a member that is alone, and nothing shows what
 /// the probe needs.
 fn has_several_successes(script: &str) -> bool {
+    if !script.contains("exit ") {
+        return false;
+    }
     let exits = script.split("exit ").skip(1).map(str::trim_start);
     exits.filter(|status| status.starts_with('0') || status.starts_with("$?")).count() > 1
 }
@@ -89,6 +98,6 @@ fn has_several_successes(script: &str) -> bool {
 /// Returns the path and query of the first URL in a command such as `curl -f http://localhost:2379/health`. Empty without a URL.
 fn path_of_url(command: &str) -> String {
     let mut words = command.split(|c: char| c.is_ascii_whitespace() || matches!(c, '"' | '\'' | ';' | '|' | ')'));
-    let location = words.find_map(|word| Some(word.split_once("//")?.1));
+    let location = words.find(|word| word.contains("//")).and_then(|word| Some(word.split_once("//")?.1));
     location.and_then(|location| location.split_once('/')).map(|(_, path)| format!("/{path}")).unwrap_or_default()
 }

@@ -1,7 +1,7 @@
 //! The pods that a `StatefulSet` will have, with the labels that its controller gives them.
 
 use crate::node::{FieldError, Node};
-use crate::selector::{Answer, Labels, Operator, Selector};
+use crate::selector::{Answer, Labels, Selector};
 
 /// The pod's own name. Source: `StatefulSetPodNameLabel` in `k8s.io/api/apps/v1/types.go`.
 pub const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
@@ -79,7 +79,7 @@ impl Members {
     pub fn groups(&self, selectors: &[&Selector]) -> Vec<Group> {
         let last = self.first_ordinal.saturating_add(self.replicas);
         let ordinals = self.first_ordinal..last;
-        let prefix = format!("{}-", self.name);
+        let prefix = [&self.name, "-"].concat();
         let mut named = Vec::new();
         for selector in selectors {
             for requirement in selector.requirements() {
@@ -113,25 +113,19 @@ impl Members {
 
     /// Returns how many members `selector` selects, and how many more it may select.
     pub fn count(&self, selector: &Selector) -> (i64, i64) {
-        if self.is_beside(selector) {
-            return (0, 0);
+        // Most selectors read only labels that all members share.
+        if selector.requirements().iter().all(|requirement| is_from_template(&requirement.key)) {
+            return match selector.matches(&self.labels) {
+                Answer::Yes => (self.replicas, 0),
+                Answer::Unknown => (0, self.replicas),
+                Answer::No => (0, 0),
+            };
         }
         self.groups(&[selector]).iter().fold((0, 0), |(sure, open), group| match selector.matches(&group.labels) {
             Answer::Yes => (sure + group.count, open),
             Answer::Unknown => (sure, open + group.count),
             Answer::No => (sure, open),
         })
-    }
-
-    /// Returns whether a label of the template rules out that `selector` selects any member. This is a quick answer for
-    /// most pairs of a StatefulSet and a budget in a large namespace.
-    fn is_beside(&self, selector: &Selector) -> bool {
-        selector.is_nothing()
-            || selector.requirements().iter().any(|requirement| {
-                requirement.operator == Operator::In
-                    && is_from_template(&requirement.key)
-                    && !self.labels.value(&requirement.key).is_some_and(|value| requirement.values.contains(value))
-            })
     }
 }
 

@@ -140,18 +140,23 @@ impl<'a> Node<'a> {
 
     /// Returns the value at the fields of `dotted`, such as `spec.template.spec`, from here.
     pub fn dig(&self, dotted: &'static str) -> Result<Self, FieldError> {
-        let mut value = self.value;
-        for (position, name) in fields(dotted).enumerate() {
-            value = match value {
-                None => break,
-                Some(Value::Object(fields)) => fields.get(name).filter(|value| !value.is_null()),
-                Some(found) => {
-                    let path = fields(dotted).take(position).fold(self.path(), Path::field);
-                    return Err(FieldError::new(&Self::at(found, path), "must be an object"));
-                }
-            };
+        let (mut value, mut rest) = (self.value, dotted.as_bytes());
+        while let Some(found) = value {
+            let Value::Object(fields) = found else { return Err(self.no_object(found, dotted, rest.len())) };
+            let end = rest.iter().position(|byte| *byte == b'.').unwrap_or(rest.len());
+            let (name, after) = rest.split_at(end);
+            value = find(fields, name).filter(|value| !value.is_null());
+            let Some((_, after)) = after.split_first() else { break };
+            rest = after;
         }
         Ok(Self { value, base: self.path(), below: dotted })
+    }
+
+    /// Returns the error that `found` is no object. The fields of `dotted` lead to it, without the last `rest` bytes.
+    #[cold]
+    fn no_object(&self, found: &Value, dotted: &str, rest: usize) -> FieldError {
+        let path = self.path().join(Path::fields(&dotted[..dotted.len() - rest]));
+        FieldError::new(&Node::at(found, path), "must be an object")
     }
 
     /// Returns the value at the fields of `dotted` from here, or `None` if it is absent or cannot be reached.
@@ -283,15 +288,18 @@ impl<'a> Node<'a> {
     }
 }
 
-/// Returns the parts of a text between dots. For texts this short, it is much faster than `str::split`.
-fn fields(dotted: &str) -> impl Iterator<Item = &str> {
-    let mut rest = Some(dotted);
-    std::iter::from_fn(move || {
-        let text = rest?;
-        let end = text.bytes().position(|byte| byte == b'.');
-        rest = end.map(|end| &text[end + 1..]);
-        Some(end.map_or(text, |end| &text[..end]))
-    })
+/// Returns the field `name` of an object, as `Value::get` does.
+pub(crate) fn field<'a>(object: &'a Value, name: &str) -> Option<&'a Value> {
+    find(object.as_object()?, name.as_bytes())
+}
+
+/// Returns the field `name`. Objects have few fields, and their lengths rule out most of them sooner than a search of the tree.
+#[inline]
+fn find<'a>(fields: &'a Map<String, Value>, name: &[u8]) -> Option<&'a Value> {
+    if fields.len() > 32 {
+        return fields.get(std::str::from_utf8(name).ok()?);
+    }
+    fields.iter().find(|(key, _)| key.as_bytes() == name).map(|(_, value)| value)
 }
 
 /// Returns the problem of a value that is no whole number. `text` is the value if it is a text.

@@ -51,7 +51,8 @@ thread_local! {
 
 impl PartialEq for Path {
     fn eq(&self, other: &Self) -> bool {
-        self.segments() == other.segments()
+        // Each thread has its own copy of a path.
+        self.address() == other.address() || self.split_last() == other.split_last()
     }
 }
 

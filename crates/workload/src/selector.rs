@@ -4,6 +4,7 @@
 //! `Requirement.Matches` in `k8s.io/apimachinery/pkg/labels/selector.go`.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde::de::{Deserialize, Deserializer, Error as _};
 use serde_json::Value;
@@ -49,7 +50,7 @@ enum Known {
 
 /// A pod's labels, as far as they are known before the pod exists.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Labels(BTreeMap<String, Known>);
+pub struct Labels(Arc<BTreeMap<String, Known>>);
 
 impl Labels {
     /// Returns labels that are all known.
@@ -63,17 +64,17 @@ impl Labels {
 
     /// Gives the label `key` this value.
     pub fn set(&mut self, key: &str, value: impl Into<String>) {
-        self.0.insert(key.to_owned(), Known::Value(value.into()));
+        Arc::make_mut(&mut self.0).insert(key.to_owned(), Known::Value(value.into()));
     }
 
     /// Says that the label `key` is there, with a value that is only known in the cluster.
     pub fn set_unknown(&mut self, key: &str) {
-        self.0.insert(key.to_owned(), Known::SomeValue);
+        Arc::make_mut(&mut self.0).insert(key.to_owned(), Known::SomeValue);
     }
 
     /// Says that the label `key` may or may not be there.
     pub fn set_perhaps(&mut self, key: &str) {
-        self.0.insert(key.to_owned(), Known::Perhaps);
+        Arc::make_mut(&mut self.0).insert(key.to_owned(), Known::Perhaps);
     }
 
     /// Returns the labels whose values are known, sorted by key.
@@ -169,7 +170,7 @@ impl Requirement {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Selector {
     /// `None` selects nothing at all; an empty list selects everything.
-    requirements: Option<Vec<Requirement>>,
+    requirements: Option<Arc<Vec<Requirement>>>,
 }
 
 impl Selector {
@@ -180,7 +181,7 @@ impl Selector {
 
     /// Returns the selector that selects everything, as an empty selector `{}` does.
     pub fn everything() -> Self {
-        Self { requirements: Some(Vec::new()) }
+        Self { requirements: Some(Arc::default()) }
     }
 
     /// Reads a `LabelSelector` (`matchLabels`, `matchExpressions`). An absent one selects nothing, `{}` selects
@@ -230,7 +231,7 @@ impl Selector {
             }
             requirements.push(Requirement { key: key.to_owned(), operator, values });
         }
-        Ok(Self { requirements: Some(requirements) })
+        Ok(Self { requirements: Some(requirements.into()) })
     }
 
     /// Reads a plain map of labels, such as `spec.selector` of a Service. An absent or empty one selects nothing.
@@ -239,7 +240,9 @@ impl Selector {
         if labels.is_empty() {
             return Ok(Self::nothing());
         }
-        Ok(Self { requirements: Some(labels.iter().map(|(key, value)| Requirement::equals(key, value)).collect()) })
+        Ok(Self {
+            requirements: Some(Arc::new(labels.iter().map(|(key, value)| Requirement::equals(key, value)).collect())),
+        })
     }
 
     /// Returns whether this selects nothing, whatever the labels are.
@@ -249,7 +252,7 @@ impl Selector {
 
     /// Returns the requirements. A selector of nothing has none.
     pub fn requirements(&self) -> &[Requirement] {
-        self.requirements.as_deref().unwrap_or_default()
+        self.requirements.as_deref().map_or(&[], Vec::as_slice)
     }
 
     /// Returns whether pods need a label to be selected. A selector that only excludes labels matches almost everything.
@@ -266,14 +269,14 @@ impl Selector {
     pub fn without_roles(&self) -> Option<Self> {
         let (roles, others): (Vec<_>, Vec<_>) = self.requirements().iter().cloned().partition(Requirement::is_role);
         (!roles.is_empty() && others.iter().any(Requirement::needs_label))
-            .then_some(Self { requirements: Some(others) })
+            .then_some(Self { requirements: Some(others.into()) })
     }
 
     /// Returns this selector with one more requirement. A selector of nothing does not change.
     #[must_use]
     pub fn and(mut self, requirement: Requirement) -> Self {
         if let Some(requirements) = &mut self.requirements {
-            requirements.push(requirement);
+            Arc::make_mut(requirements).push(requirement);
         }
         self
     }

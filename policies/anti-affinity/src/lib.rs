@@ -118,7 +118,7 @@ impl Rules for AntiAffinity {
     fn view<'a>(&'a self, review: &'a Review<'a>) -> Result<Option<View<'a>>, RuleError> {
         let quorum = review.quorum(&review.object)?;
         review.note(quorum.explain());
-        let mut set = Members::read(&review.object)?;
+        let mut set = review.members()?;
         if let (0, Some(new)) = (set.replicas, review.request.object) {
             // A set that comes back from 0 is compared with the same set before, with as many members as it now gets.
             set.replicas = Node::root(new).int32_at("spec.replicas")?.map_or(0, i64::from);

@@ -12,7 +12,6 @@ use policy::{
     Declaration, Explanations, Finding, Level, Operation, Policy, Review, Rule, RuleError, Rules, Setting, Target, rule,
 };
 use serde::Deserialize;
-use workload::member::Members;
 
 use crate::budget::Budget;
 use crate::index::Index;
@@ -103,7 +102,7 @@ impl Rules for DisruptionBudget {
             review.namespace.index(|_| Index::read(review, &ensembles, self.unmanaged_pods == UnmanagedPods::Count))?;
         // The index leaves out objects that it cannot read.
         let budget = if is_set {
-            Members::read(&review.object)?;
+            review.members()?;
             None
         } else {
             Some(Budget::read(&review.object)?)

@@ -36,7 +36,8 @@ pub(crate) fn switched_off<'a>(
     container: &Container<'a>,
     view: &View<'_>,
 ) -> Result<Option<SwitchedOff<'a>>, FieldError> {
-    if may_only_answer(container)? {
+    let has_flags = |words: Vec<&str>| words.iter().any(|word| word.contains(['-', '$']));
+    if !has_flags(container.command()?) && !has_flags(container.args()?) || may_only_answer(container)? {
         return Ok(None);
     }
     let (variables, mut budget) = (container.env()?, BUDGET);

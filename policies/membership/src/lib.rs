@@ -83,7 +83,7 @@ impl<'a> Ensemble<'a> {
     fn read(review: &'a Review<'a>, pod: &Node<'a>) -> Result<Option<Self>, FieldError> {
         let quorum = review.quorum(&review.object)?;
         review.note(quorum.explain());
-        let set = Members::read(&review.object)?;
+        let set = review.members()?;
         if !quorum.votes() || set.replicas < 2 {
             return Ok(None);
         }

@@ -44,7 +44,7 @@ impl OddReplicas {
         if !quorum.votes() {
             return Ok(quorum.contradicts.map(|system| Judged::DeclaredOtherwise { system }));
         }
-        let set = Members::read(&review.object)?;
+        let set = review.members()?;
         let before = voting_members_before(review)?;
         let is_part_of_other = quorum.system.is_some_and(|system| system.part_of.is_some());
         let listed = quorum.system.map(|system| listed_elsewhere(&review.object, system, review.namespace.name()));

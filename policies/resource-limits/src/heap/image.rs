@@ -1,7 +1,7 @@
 //! The heap that an image sets if the manifest sets none.
 
 use workload::FieldError;
-use workload::catalogue::{DefaultHeap, repository};
+use workload::catalogue::{DefaultHeap, SYSTEMS, repository};
 use workload::container::Container;
 
 use super::environment::may_set_heap;
@@ -9,11 +9,10 @@ use super::search::system;
 
 /// Returns the heap that the image sets, if nothing in the manifest can replace it. The caller has found no option that does.
 pub(crate) fn of_image(container: &Container<'_>) -> Result<Option<&'static DefaultHeap>, FieldError> {
-    let heap = system(container).and_then(|system| system.default_heap());
     let name = repository(container.image);
-    let Some(heap) = heap.filter(|heap| name.strip_prefix("library/").unwrap_or(name) == heap.image) else {
-        return Ok(None);
-    };
+    let name = name.strip_prefix("library/").unwrap_or(name);
+    let heap = SYSTEMS.iter().filter_map(|system| system.default_heap()).find(|heap| heap.image == name);
+    let Some(heap) = heap.filter(|_| system(container).is_some()) else { return Ok(None) };
     let has_own_start = !container.command()?.is_empty() || !container.args()?.is_empty();
     let has_other_variables = !container.node.items_at("envFrom")?.is_empty()
         || container.env()?.iter().any(|variable| may_set_heap(variable.name));

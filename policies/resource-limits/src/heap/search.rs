@@ -48,6 +48,10 @@ struct Search<'a> {
 impl<'a> Search<'a> {
     fn read_variables(&mut self, variables: &[EnvVar<'a>]) -> Result<(), FieldError> {
         for (index, variable) in variables.iter().enumerate() {
+            // Each option of the JVM begins like this.
+            if !variable.value.as_deref().is_some_and(|text| text.contains("-X")) && !is_heap(variable.name) {
+                continue;
+            }
             // Of several with one name, the last counts.
             let is_last = variables.iter().skip(index + 1).all(|later| later.name != variable.name);
             let Some(text) = variable.value.as_deref().filter(|_| is_last) else { continue };
@@ -74,6 +78,9 @@ impl<'a> Search<'a> {
         variables: &[EnvVar<'_>],
         budget: &mut usize,
     ) -> Result<(), FieldError> {
+        if container.node.get("command")?.is_absent() && container.node.get("args")?.is_absent() {
+            return Ok(());
+        }
         let settings = system(container).into_iter().flat_map(|system| system.heap());
         let flags = settings.filter_map(|setting| if let Setting::Flag(flag) = *setting { Some(flag) } else { None });
         let flags: Vec<&str> = flags.chain([HEAP_FLAG]).collect();
