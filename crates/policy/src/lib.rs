@@ -2,7 +2,7 @@
 //!
 //! A rule is a pure function from an object and its surroundings to [`Finding`]s. This crate does the rest:
 //!
-//! - It reads the [`request`] and the [`settings`].
+//! - It reads the [`request`] and the [`mod@settings`].
 //! - It leaves alone the cluster's own controllers and exempt objects ([`scope`]).
 //! - It gives access to the other objects of the namespace ([`cluster`]).
 //! - It compares an UPDATE with the old object, and applies edits ([`evaluate`]).
@@ -82,7 +82,7 @@ impl From<LookupError> for RuleError {
     }
 }
 
-/// A kind of request that a policy judges. `metadata.yml` asks the API server for the same ones; a test compares the two.
+/// A kind of request that a policy judges. `make generate` writes the rules of `metadata.yml` from these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Target {
     /// The API group; empty for the core group.
@@ -189,7 +189,7 @@ pub trait Policy: Sized + DeserializeOwned + Send + Sync + 'static {
     const NAME: &'static str;
     /// The requests that it judges. It accepts all others.
     const TARGETS: &'static [Target];
-    /// The declarations of its own settings. The type's fields are these settings, in `camelCase`.
+    /// The declarations of its own settings. [`settings!`] writes them as `Self::DECLARED`.
     const SETTINGS: &'static [Setting];
     /// Whether its findings carry edits that `mutate: true` applies.
     const MUTATES: bool = false;

@@ -1,6 +1,6 @@
 //! The settings of a policy: its own, and those that all policies share, in one flat object.
 //!
-//! Each setting is declared once, as a [`Setting`]. Reading, `questions-ui.yml`, the tables in the documentation and the schema of
+//! Each setting is declared once, in [`settings!`](crate::settings!). Reading, `questions-ui.yml`, the tables in the documentation and the schema of
 //! the Helm chart follow from that declaration.
 
 use std::fmt;
@@ -21,9 +21,9 @@ use crate::Policy;
 pub struct Setting {
     /// The key.
     pub key: &'static str,
-    /// The label of its field in a form; empty in a module.
+    /// The label of its field in a form.
     pub label: &'static str,
-    /// Its meaning, in one or two sentences; empty in a module.
+    /// Its meaning, in one or two sentences.
     pub help: &'static str,
     /// Its type and its default.
     pub kind: Kind,
@@ -66,10 +66,52 @@ pub enum Kind {
 impl Setting {
     /// Returns the declaration of the setting `key`.
     pub const fn new(key: &'static str, label: &'static str, kind: Kind, help: &'static str) -> Self {
-        // A module shows no forms and no documentation.
-        let (label, help) = if cfg!(target_arch = "wasm32") { ("", "") } else { (label, help) };
         Self { key, label, help, kind }
     }
+}
+
+/// Declares settings: a type with a field for each, and its constant `DECLARED` for [`Policy::SETTINGS`].
+///
+/// The comment of a field is the text that users read. `setting` has its key, its label in a form, and its type with the default.
+///
+/// ```
+/// use policy::settings::Kind;
+///
+/// policy::settings! {
+///     /// The settings.
+///     pub struct OddReplicas {
+///         /// Allows a scale to 0.
+///         #[setting("allowZero", "Allow zero", Kind::Boolean(true))]
+///         allow_zero: bool,
+///     }
+/// }
+/// assert_eq!(OddReplicas::DECLARED[0].help, "Allows a scale to 0.");
+/// ```
+#[macro_export]
+macro_rules! settings {
+    ($(
+        $(#[$attribute:meta])*
+        $visibility:vis struct $name:ident {$(
+            $(#[doc = $help:literal])+
+            #[setting($key:literal, $label:literal, $kind:expr)]
+            $(#[$more:meta])*
+            $own:vis $field:ident: $type:ty,
+        )*}
+    )+) => {$(
+        #[derive(Debug, ::serde::Deserialize)]
+        $(#[$attribute])*
+        $visibility struct $name {$(
+            $(#[doc = $help])+
+            #[serde(rename = $key)]
+            $(#[$more])*
+            $own $field: $type,
+        )*}
+
+        impl $name {
+            pub(crate) const DECLARED: &'static [$crate::Setting] =
+                &[$($crate::Setting::new($key, $label, $kind, concat!($($help),+).trim_ascii_start())),*];
+        }
+    )+};
 }
 
 /// The key of the setting that says which objects a policy lists. A module reads it before all others.
@@ -78,125 +120,18 @@ pub(crate) const LOOK_UPS: &str = "lookUps";
 pub(crate) const OF_CLUSTER: &str = "cluster";
 
 /// The settings that all policies share.
-pub const SHARED: &[Setting] = &[
-    Setting::new(
-        "action",
-        "Action",
-        Kind::Choice(&["deny", "warn"]),
-        "The effect of an error. `deny` denies the request. `warn` accepts it with a warning, which is the gentlest way to begin.",
-    ),
-    Setting::new(
-        "onUpdate",
-        "On update",
-        Kind::Choice(&["ratchet", "enforce"]),
-        "The errors for which an update is denied. `ratchet` denies only errors that the update adds or makes worse; older ones are \
-         warnings. `enforce` denies all of them, except in fields that Kubernetes does not let anybody change.",
-    ),
-    NEW_ERRORS,
-    MUTATE,
-    Setting::new(
-        "ownedObjects",
-        "Owned objects",
-        Kind::Choice(&["warn", "enforce", "ignore"]),
-        "The treatment of objects that a controller creates. `warn` turns errors into warnings that name the owner. `enforce` judges \
-         them like other objects. `ignore` does not judge them.",
-    ),
-    Setting::new(
-        "exempt",
-        "Exempt",
-        Kind::Object(&[
-            Setting::new(
-                "namespaces",
-                "Namespaces",
-                Kind::Texts,
-                "Patterns for namespaces whose objects are not judged.",
-            ),
-            Setting::new("names", "Names", Kind::Texts, "Patterns for the names of objects that are not judged."),
-            Setting::new("labels", "Labels", Kind::Selector, "A label selector for objects that are not judged."),
-            Setting::new(
-                "containers",
-                "Containers",
-                Kind::Texts,
-                "Patterns for the names of containers that are not judged, such as injected sidecars.",
-            ),
-            Setting::new("images", "Images", Kind::Texts, "Patterns for the images of containers that are not judged."),
-            Setting::new(
-                "users",
-                "Users",
-                Kind::Texts,
-                "Patterns for the names of users whose requests are not judged.",
-            ),
-            Setting::new(
-                "annotation",
-                "By annotation",
-                Kind::Boolean(false),
-                "Lets an object exempt itself with the annotation `quorate.dev/exempt-POLICY: reason`. The policy then answers with a \
-                 warning that holds the reason.",
-            ),
-        ]),
-        "Objects and containers that the policy does not judge. In a pattern, `*` matches any text.",
-    ),
-    Setting::new(
-        "unknown",
-        "Unknown systems",
-        Kind::Choice(&["none", "majority"]),
-        "The treatment of StatefulSets that Quorate does not recognise. `none` treats their pods as pods that do not vote, `majority` \
-         as members that do.",
-    ),
-    Setting::new(
-        "declarations",
-        "Declarations",
-        Kind::Choice(&["trust", "ignore"]),
-        "The effect of the annotation `quorate.dev/quorum` on a StatefulSet. `ignore` disregards it.",
-    ),
-    Setting::new(
-        "systems",
-        "Systems",
-        Kind::Objects(&[
-            Setting::new(
-                "model",
-                "Model",
-                Kind::Choice(&["majority", "none"]),
-                "`majority` if the members vote, `none` if they do not.",
-            ),
-            Setting::new("images", "Images", Kind::Texts, "Patterns for images, one of which a container must have."),
-            Setting::new("selector", "Selector", Kind::Selector, "A label selector for the labels of the StatefulSet."),
-        ]),
-        "Systems that the catalogue does not know, or knows differently. A StatefulSet belongs to the first system of which an image \
-         or the selector matches.",
-    ),
-    Setting::new(
-        LOOK_UPS,
-        "Look-ups",
-        Kind::Choice(&["namespace", OF_CLUSTER]),
-        "The objects that a policy lists to judge another one. `namespace` lists those of its namespace. `cluster` lists those of all \
-         namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.",
-    ),
-];
+pub const SHARED: &[Setting] = CommonSettings::DECLARED;
 
 /// The one shared setting that only policies with edits have.
-const MUTATE: Setting = Setting::new(
-    "mutate",
-    "Mutate",
-    Kind::Boolean(false),
-    "Applies the edits that fix errors. The policy needs `mutating: true` in its own resource, too; without it, Kubewarden denies \
-     each request that the policy would change.",
-);
+const MUTATE: &str = "mutate";
 
 /// The one shared setting that only the policies of Quorate have.
-const NEW_ERRORS: Setting = Setting::new(
-    "newErrors",
-    "New errors",
-    Kind::Choice(&["warn", "deny"]),
-    "The effect of an error that is new in this release of Quorate. `warn` accepts the request with a warning, so that an upgrade \
-     denies nothing that was accepted before. `deny` treats it like other errors, and so does the next release.",
-);
+const NEW_ERRORS: &str = "newErrors";
 
 /// Returns the declarations of all settings of the policy `P`, its own first.
 pub fn declared<P: Policy>() -> impl Iterator<Item = &'static Setting> {
-    let has = |setting: &&Setting| {
-        (P::MUTATES || setting.key != MUTATE.key) && (P::NEW_ERRORS_WARN || setting.key != NEW_ERRORS.key)
-    };
+    let has =
+        |setting: &&Setting| (P::MUTATES || setting.key != MUTATE) && (P::NEW_ERRORS_WARN || setting.key != NEW_ERRORS);
     P::SETTINGS.iter().chain(SHARED.iter().filter(has))
 }
 
@@ -278,58 +213,95 @@ pub enum Declarations {
     Ignore,
 }
 
-/// A system that the administrator names.
-#[derive(Debug, Clone, PartialEq, Deserialize)]
-pub struct SystemSetting {
-    /// How its members decide.
-    pub model: Model,
-    /// Globs over whole image names, one of which a container of the pod has.
-    pub images: Vec<String>,
-    /// Selects the workload by its own labels.
-    pub selector: Option<Selector>,
+settings! {
+    /// A system that the administrator names.
+    #[derive(Clone, PartialEq)]
+    pub struct SystemSetting {
+        /// `majority` if the members vote, `none` if they do not.
+        #[setting("model", "Model", Kind::Choice(&["majority", "none"]))]
+        pub model: Model,
+        /// Patterns for images, one of which a container must have.
+        #[setting("images", "Images", Kind::Texts)]
+        pub images: Vec<String>,
+        /// A label selector for the labels of the StatefulSet.
+        #[setting("selector", "Selector", Kind::Selector)]
+        pub selector: Option<Selector>,
+    }
 }
 
-/// Objects and containers that the administrator exempts.
-#[derive(Debug, Clone, Default, PartialEq, Deserialize)]
-pub struct Exempt {
-    /// Globs over namespaces.
-    pub namespaces: Vec<String>,
-    /// Globs over the names of objects.
-    pub names: Vec<String>,
-    /// Selects objects by their own labels.
-    pub labels: Option<Selector>,
-    /// Globs over the names of containers.
-    pub containers: Vec<String>,
-    /// Globs over the images of containers.
-    pub images: Vec<String>,
-    /// Globs over the names of users.
-    pub users: Vec<String>,
-    /// Whether an object may exempt itself with the annotation `quorate.dev/exempt-POLICY: reason`.
-    pub annotation: bool,
+settings! {
+    /// Objects and containers that the administrator exempts.
+    #[derive(Clone, Default, PartialEq)]
+    pub struct Exempt {
+        /// Patterns for namespaces whose objects are not judged.
+        #[setting("namespaces", "Namespaces", Kind::Texts)]
+        pub namespaces: Vec<String>,
+        /// Patterns for the names of objects that are not judged.
+        #[setting("names", "Names", Kind::Texts)]
+        pub names: Vec<String>,
+        /// A label selector for objects that are not judged.
+        #[setting("labels", "Labels", Kind::Selector)]
+        pub labels: Option<Selector>,
+        /// Patterns for the names of containers that are not judged, such as injected sidecars.
+        #[setting("containers", "Containers", Kind::Texts)]
+        pub containers: Vec<String>,
+        /// Patterns for the images of containers that are not judged.
+        #[setting("images", "Images", Kind::Texts)]
+        pub images: Vec<String>,
+        /// Patterns for the names of users whose requests are not judged.
+        #[setting("users", "Users", Kind::Texts)]
+        pub users: Vec<String>,
+        /// Lets an object exempt itself with the annotation `quorate.dev/exempt-POLICY: reason`. The policy then answers with a
+        /// warning that holds the reason.
+        #[setting("annotation", "By annotation", Kind::Boolean(false))]
+        pub annotation: bool,
+    }
 }
 
-/// The settings that all policies share.
-#[derive(Debug, Clone, PartialEq, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct CommonSettings {
-    /// The effect of an error.
-    pub action: Action,
-    /// The errors for which an UPDATE is denied.
-    pub on_update: OnUpdate,
-    /// The effect of an error that the last release did not have.
-    pub new_errors: Action,
-    /// Whether the edits of findings are applied.
-    pub mutate: bool,
-    /// Objects and containers that are not judged.
-    pub exempt: Exempt,
-    /// The treatment of objects that a controller creates.
-    pub owned_objects: OwnedObjects,
-    /// How the members of a StatefulSet decide that Quorate does not recognise.
-    pub unknown: Model,
-    /// The effect of the annotation `quorate.dev/quorum`.
-    pub declarations: Declarations,
-    /// Systems that the administrator names; the first that matches counts.
-    pub systems: Vec<SystemSetting>,
+settings! {
+    /// The settings that all policies share.
+    #[derive(Clone, PartialEq)]
+    pub struct CommonSettings {
+        /// The effect of an error. `deny` denies the request. `warn` accepts it with a warning, which is the gentlest way to
+        /// begin.
+        #[setting("action", "Action", Kind::Choice(&["deny", "warn"]))]
+        pub action: Action,
+        /// The errors for which an update is denied. `ratchet` denies only errors that the update adds or makes worse; older
+        /// ones are warnings. `enforce` denies all of them, except in fields that Kubernetes does not let anybody change.
+        #[setting("onUpdate", "On update", Kind::Choice(&["ratchet", "enforce"]))]
+        pub on_update: OnUpdate,
+        /// The effect of an error that is new in this release of Quorate. `warn` accepts the request with a warning, so that an
+        /// upgrade denies nothing that was accepted before. `deny` treats it like other errors, and so does the next release.
+        #[setting("newErrors", "New errors", Kind::Choice(&["warn", "deny"]))]
+        pub new_errors: Action,
+        /// Applies the edits that fix errors. The policy needs `mutating: true` in its own resource, too; without it,
+        /// Kubewarden denies each request that the policy would change.
+        #[setting("mutate", "Mutate", Kind::Boolean(false))]
+        pub mutate: bool,
+        /// The treatment of objects that a controller creates. `warn` turns errors into warnings that name the owner. `enforce`
+        /// judges them like other objects. `ignore` does not judge them.
+        #[setting("ownedObjects", "Owned objects", Kind::Choice(&["warn", "enforce", "ignore"]))]
+        pub owned_objects: OwnedObjects,
+        /// Objects and containers that the policy does not judge. In a pattern, `*` matches any text.
+        #[setting("exempt", "Exempt", Kind::Object(Exempt::DECLARED))]
+        pub exempt: Exempt,
+        /// The treatment of StatefulSets that Quorate does not recognise. `none` treats their pods as pods that do not vote,
+        /// `majority` as members that do.
+        #[setting("unknown", "Unknown systems", Kind::Choice(&["none", "majority"]))]
+        pub unknown: Model,
+        /// The effect of the annotation `quorate.dev/quorum` on a StatefulSet. `ignore` disregards it.
+        #[setting("declarations", "Declarations", Kind::Choice(&["trust", "ignore"]))]
+        pub declarations: Declarations,
+        /// Systems that the catalogue does not know, or knows differently. A StatefulSet belongs to the first system of which
+        /// an image or the selector matches.
+        #[setting("systems", "Systems", Kind::Objects(SystemSetting::DECLARED))]
+        pub systems: Vec<SystemSetting>,
+        /// The objects that a policy lists to judge another one. `namespace` lists those of its namespace. `cluster` lists
+        /// those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and
+        /// namespace.
+        #[setting("lookUps", "Look-ups", Kind::Choice(&["namespace", OF_CLUSTER]))]
+        pub look_ups: String,
+    }
 }
 
 /// Reads the policy's own settings and the shared ones from one object. An absent or `null` setting has its default.
@@ -347,7 +319,7 @@ pub fn read<P: Policy>(settings: &Value) -> Result<(P, CommonSettings), Settings
     let policy: P = typed(P::SETTINGS, &root)?;
     let shared: CommonSettings = typed(SHARED, &root)?;
     if shared.mutate && !P::MUTATES {
-        return Err(SettingsError::new(MUTATE.key, "this policy has no edits to apply; set it to false"));
+        return Err(SettingsError::new(MUTATE, "this policy has no edits to apply; set it to false"));
     }
     let selects_all = |labels: &Selector| !labels.is_nothing() && labels.requirements().is_empty();
     if shared.exempt.labels.as_ref().is_some_and(selects_all) {

@@ -29,18 +29,24 @@ use crate::view::View;
 
 policy::export!(AntiAffinity);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct AntiAffinity {
-    /// The terms and constraints that count.
-    require: Require,
-    /// More labels that every node has and whose domains hold whole nodes.
-    domains: Vec<String>,
-    /// The effect of too many members in one zone.
-    zones: Zones,
-    /// The label of nodes that names their zone.
-    zone_key: String,
+policy::settings! {
+    /// The settings.
+    pub struct AntiAffinity {
+        /// The rules that count. `required` counts only rules that the scheduler must obey. `preferred` also counts preferred
+        /// terms and `ScheduleAnyway` constraints.
+        #[setting("require", "Require", Kind::Choice(&["required", "preferred"]))]
+        require: Require,
+        /// More labels that every node has and whose domains hold whole nodes, such as the label of a rack.
+        #[setting("domains", "Domains", Kind::Texts)]
+        domains: Vec<String>,
+        /// The effect if one zone may hold more members than may fail at once: `(n - 1) / 2` of `n` members that vote. `ignore`
+        /// allows it, `warn` makes it a warning, `require` an error.
+        #[setting("zones", "Zones", Kind::Choice(&["ignore", "warn", "require"]))]
+        zones: Zones,
+        /// The label of nodes that names their zone.
+        #[setting("zoneKey", "Label of the zone", Kind::Text(Some(ZONES[0])))]
+        zone_key: String,
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -63,34 +69,7 @@ impl Policy for AntiAffinity {
     const EXPLANATIONS: Explanations = policy::explanations!("anti-affinity");
     const NEW_ERRORS_WARN: bool = true;
     const TARGETS: &'static [Target] = &[Target::STATEFUL_SETS, Target::STATEFUL_SET_SCALES];
-    const SETTINGS: &'static [Setting] = &[
-        Setting::new(
-            "require",
-            "Require",
-            Kind::Choice(&["required", "preferred"]),
-            "The rules that count. `required` counts only rules that the scheduler must obey. `preferred` also counts preferred terms \
-             and `ScheduleAnyway` constraints.",
-        ),
-        Setting::new(
-            "domains",
-            "Domains",
-            Kind::Texts,
-            "More labels that every node has and whose domains hold whole nodes, such as the label of a rack.",
-        ),
-        Setting::new(
-            "zones",
-            "Zones",
-            Kind::Choice(&["ignore", "warn", "require"]),
-            "The effect if one zone may hold more members than may fail at once: `(n - 1) / 2` of `n` members that vote. `ignore` \
-             allows it, `warn` makes it a warning, `require` an error.",
-        ),
-        Setting::new(
-            "zoneKey",
-            "Label of the zone",
-            Kind::Text(Some(ZONES[0])),
-            "The label of nodes that names their zone.",
-        ),
-    ];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
     const MUTATES: bool = true;
 
     fn check(&self) -> Result<(), SettingsError> {

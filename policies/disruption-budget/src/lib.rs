@@ -19,16 +19,22 @@ use crate::view::View;
 
 policy::export!(DisruptionBudget);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct DisruptionBudget {
-    /// The effect of a missing budget.
-    missing: Action,
-    /// The effect of the deletion of a budget that a `StatefulSet` needs.
-    on_delete: Action,
-    /// The treatment of pods without a controller.
-    unmanaged_pods: UnmanagedPods,
+policy::settings! {
+    /// The settings.
+    pub struct DisruptionBudget {
+        /// The effect of a missing budget. In a cluster, users often create the budget after the StatefulSet, so the default is
+        /// a warning. A dry run always warns.
+        #[setting("missing", "Missing budget", Kind::Choice(&["warn", "deny"]))]
+        missing: Action,
+        /// The effect of deleting a budget that a running StatefulSet needs. `kubectl delete -f` may delete the budget first,
+        /// so the default is a warning.
+        #[setting("onDelete", "Deletion of a budget", Kind::Choice(&["warn", "deny"]))]
+        on_delete: Action,
+        /// The treatment of pods without a controller. If a budget selects such a pod, it allows one more eviction. `count`
+        /// takes them into account, and looks up all pods of the namespace.
+        #[setting("unmanagedPods", "Pods without a controller", Kind::Choice(&["ignore", "count"]))]
+        unmanaged_pods: UnmanagedPods,
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -54,29 +60,7 @@ impl Policy for DisruptionBudget {
             operations: &[Operation::Create, Operation::Update, Operation::Delete],
         },
     ];
-    const SETTINGS: &'static [Setting] = &[
-        Setting::new(
-            "missing",
-            "Missing budget",
-            Kind::Choice(&["warn", "deny"]),
-            "The effect of a missing budget. In a cluster, users often create the budget after the StatefulSet, so the default is a \
-             warning. A dry run always warns.",
-        ),
-        Setting::new(
-            "onDelete",
-            "Deletion of a budget",
-            Kind::Choice(&["warn", "deny"]),
-            "The effect of deleting a budget that a running StatefulSet needs. `kubectl delete -f` may delete the budget first, so the \
-             default is a warning.",
-        ),
-        Setting::new(
-            "unmanagedPods",
-            "Pods without a controller",
-            Kind::Choice(&["ignore", "count"]),
-            "The treatment of pods without a controller. If a budget selects such a pod, it allows one more eviction. `count` takes \
-             them into account, and looks up all pods of the namespace.",
-        ),
-    ];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
 
     fn declarations() -> Vec<Declaration> {
         rule::declarations::<Self>()

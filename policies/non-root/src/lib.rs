@@ -14,16 +14,20 @@ use crate::pod::Pod;
 
 policy::export!(NonRoot);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct NonRoot {
-    /// The controls that a pod must pass.
-    profile: Profile,
-    /// Whether a pod with a user namespace of its own may run as root, which is another user on the node.
-    host_users_relaxes: bool,
-    /// The user that mutation gives to containers without one.
-    run_as_user: Option<i64>,
+policy::settings! {
+    /// The settings.
+    pub struct NonRoot {
+        /// The controls that a pod must pass. `non-root` denies containers that may run as root. `restricted` adds the other
+        /// controls of the Restricted standard that look at a `securityContext`.
+        #[setting("profile", "Profile", Kind::Choice(&["non-root", "restricted"]))]
+        profile: Profile,
+        /// Allows root in pods with `hostUsers: false`. There, root in a container is another user on the node.
+        #[setting("hostUsersRelaxes", "User namespaces relax", Kind::Boolean(true))]
+        host_users_relaxes: bool,
+        /// The user that `mutate: true` gives to containers without one. If it is not set, the policy chooses no user.
+        #[setting("runAsUser", "User of mutation", Kind::Integer { default: None, min: 1, max: i32::MAX as i64 })]
+        run_as_user: Option<i64>,
+    }
 }
 
 /// The controls that a pod must pass.
@@ -41,27 +45,7 @@ impl Policy for NonRoot {
     const EXPLANATIONS: Explanations = policy::explanations!("non-root");
     const NEW_ERRORS_WARN: bool = true;
     const TARGETS: &'static [Target] = &Target::pod_templates_and(Target::EPHEMERAL_CONTAINERS);
-    const SETTINGS: &'static [Setting] = &[
-        Setting::new(
-            "profile",
-            "Profile",
-            Kind::Choice(&["non-root", "restricted"]),
-            "The controls that a pod must pass. `non-root` denies containers that may run as root. `restricted` adds the other \
-             controls of the Restricted standard that look at a `securityContext`.",
-        ),
-        Setting::new(
-            "hostUsersRelaxes",
-            "User namespaces relax",
-            Kind::Boolean(true),
-            "Allows root in pods with `hostUsers: false`. There, root in a container is another user on the node.",
-        ),
-        Setting::new(
-            "runAsUser",
-            "User of mutation",
-            Kind::Integer { default: None, min: 1, max: i32::MAX as i64 },
-            "The user that `mutate: true` gives to containers without one. If it is not set, the policy chooses no user.",
-        ),
-    ];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
     const MUTATES: bool = true;
 
     fn declarations() -> Vec<Declaration> {

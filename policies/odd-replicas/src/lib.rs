@@ -15,20 +15,26 @@ use crate::view::{View, of_autoscaler, of_custom_resource};
 
 policy::export!(OddReplicas);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct OddReplicas {
-    /// The fewest members of a StatefulSet that is known to vote.
-    min: i64,
-    /// The most members of a StatefulSet that votes.
-    max: Option<i64>,
-    /// Whether a StatefulSet may be scaled to 0.
-    allow_zero: bool,
-    /// The effect of one step from an allowed number of members to an even one.
-    steps: Steps,
-    /// Custom resources whose count is one of voting members.
-    resources: Vec<CustomResource>,
+policy::settings! {
+    /// The settings.
+    pub struct OddReplicas {
+        /// The fewest members of a StatefulSet that is known to vote.
+        #[setting("min", "Fewest members", Kind::Integer { default: Some(3), min: 1, max: i32::MAX as i64 })]
+        min: i64,
+        /// The most members of a StatefulSet that votes.
+        #[setting("max", "Most members", Kind::Integer { default: None, min: 1, max: i32::MAX as i64 })]
+        max: Option<i64>,
+        /// Allows a scale to 0, which is a shutdown.
+        #[setting("allowZero", "Allow zero", Kind::Boolean(true))]
+        allow_zero: bool,
+        /// The effect of one step from an allowed number of members to an even one. `allow` makes it a warning, so that a
+        /// StatefulSet can grow and shrink by one member at a time. `deny` makes it an error.
+        #[setting("steps", "Steps through even numbers", Kind::Choice(&["allow", "deny"]))]
+        steps: Steps,
+        /// Custom resources whose number of replicas is one of voting members. Name them in the policy's `rules`, too.
+        #[setting("resources", "Custom resources", Kind::Objects(CustomResource::DECLARED))]
+        resources: Vec<CustomResource>,
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -38,12 +44,18 @@ enum Steps {
     Deny,
 }
 
-#[derive(Debug, Deserialize)]
-struct CustomResource {
-    group: String,
-    kind: String,
-    /// The fields that lead to the count, with dots between.
-    path: String,
+policy::settings! {
+    struct CustomResource {
+        /// The API group, such as `kafka.strimzi.io`.
+        #[setting("group", "API group", Kind::RequiredText)]
+        group: String,
+        /// The kind, such as `KafkaNodePool`.
+        #[setting("kind", "Kind", Kind::RequiredText)]
+        kind: String,
+        /// The field with the number of members.
+        #[setting("path", "Path", Kind::Text(Some("spec.replicas")))]
+        path: String,
+    }
 }
 
 impl Policy for OddReplicas {
@@ -61,43 +73,7 @@ impl Policy for OddReplicas {
             operations: &[Operation::Create, Operation::Update],
         },
     ];
-    const SETTINGS: &'static [Setting] = &[
-        Setting::new(
-            "min",
-            "Fewest members",
-            Kind::Integer { default: Some(3), min: 1, max: i32::MAX as i64 },
-            "The fewest members of a StatefulSet that is known to vote.",
-        ),
-        Setting::new(
-            "max",
-            "Most members",
-            Kind::Integer { default: None, min: 1, max: i32::MAX as i64 },
-            "The most members of a StatefulSet that votes.",
-        ),
-        Setting::new("allowZero", "Allow zero", Kind::Boolean(true), "Allows a scale to 0, which is a shutdown."),
-        Setting::new(
-            "steps",
-            "Steps through even numbers",
-            Kind::Choice(&["allow", "deny"]),
-            "The effect of one step from an allowed number of members to an even one. `allow` makes it a warning, so that a StatefulSet \
-             can grow and shrink by one member at a time. `deny` makes it an error.",
-        ),
-        Setting::new(
-            "resources",
-            "Custom resources",
-            Kind::Objects(&[
-                Setting::new("group", "API group", Kind::RequiredText, "The API group, such as `kafka.strimzi.io`."),
-                Setting::new("kind", "Kind", Kind::RequiredText, "The kind, such as `KafkaNodePool`."),
-                Setting::new(
-                    "path",
-                    "Path",
-                    Kind::Text(Some("spec.replicas")),
-                    "The field with the number of members.",
-                ),
-            ]),
-            "Custom resources whose number of replicas is one of voting members. Name them in the policy's `rules`, too.",
-        ),
-    ];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
     const MUTATES: bool = true;
 
     fn check(&self) -> Result<(), SettingsError> {

@@ -24,7 +24,7 @@ impl Policy for Probes {
     const EXPLANATIONS: Explanations = policy::explanations!("probes");
     const NEW_ERRORS_WARN: bool = true;
     const TARGETS: &'static [Target] = Target::LASTING_PODS;
-    const SETTINGS: &'static [Setting] = settings::SETTINGS;
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
 
     fn declarations() -> Vec<Declaration> {
         rule::declarations::<Self>()

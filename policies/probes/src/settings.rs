@@ -10,19 +10,31 @@ use workload::glob;
 
 use crate::probe::{BUDGET, ByKind, Kind};
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Probes {
-    /// Whether containers need each kind of probe.
-    #[serde(flatten)]
-    wants: ByKind<Want>,
-    /// Containers with other needs; the first that matches counts.
-    containers: Vec<Exception>,
-    /// The bounds of the numbers of each kind of probe, by name.
-    pub(crate) bounds: ByKind<BTreeMap<String, Bound>>,
-    /// The effect of a timeout above the period.
-    pub(crate) timeout_above_period: Action,
+policy::settings! {
+    /// The settings.
+    pub struct Probes {
+        /// Whether containers need a readiness probe. `required` makes its absence an error, and `advised` a warning. `serving`
+        /// makes it an error for the container that others depend on, and a warning for the rest. `forbidden` makes its
+        /// presence an error.
+        #[setting("readiness", "Readiness probes", Type::Choice(&["serving", "required", "advised", "optional", "forbidden"]))]
+        readiness: Want,
+        /// Whether containers need a liveness probe, with the same values.
+        #[setting("liveness", "Liveness probes", Type::Choice(&["advised", "required", "serving", "optional", "forbidden"]))]
+        liveness: Want,
+        /// Whether containers need a startup probe, with the same values.
+        #[setting("startup", "Startup probes", Type::Choice(&["optional", "required", "serving", "advised", "forbidden"]))]
+        startup: Want,
+        /// Containers with other needs. The first entry that matches a container counts. If it has names and images, one of
+        /// each must match.
+        #[setting("containers", "Containers", Type::Objects(Exception::DECLARED))]
+        containers: Vec<Exception>,
+        /// The least and the greatest numbers of each kind of probe, such as `{liveness: {failureThreshold: {min: 3}}}`.
+        #[setting("bounds", "Bounds", ALL_BOUNDS)]
+        pub(crate) bounds: ByKind<BTreeMap<String, Bound>>,
+        /// The effect of a `timeoutSeconds` above `periodSeconds`. `warn` makes it a warning, and `deny` an error.
+        #[setting("timeoutAbovePeriod", "Timeout above the period", Type::Choice(&["warn", "deny"]))]
+        pub(crate) timeout_above_period: Action,
+    }
 }
 
 /// Whether containers need a kind of probe.
@@ -41,12 +53,24 @@ pub(crate) enum Want {
     Forbidden,
 }
 
-#[derive(Debug, Deserialize)]
-struct Exception {
-    names: Vec<String>,
-    images: Vec<String>,
-    #[serde(flatten)]
-    wants: ByKind<Option<Want>>,
+policy::settings! {
+    struct Exception {
+        /// Patterns for the names of the containers.
+        #[setting("names", "Names", Type::Texts)]
+        names: Vec<String>,
+        /// Patterns for the images of the containers.
+        #[setting("images", "Images", Type::Texts)]
+        images: Vec<String>,
+        /// Whether they need a readiness probe.
+        #[setting("readiness", "Readiness probes", EXCEPTION)]
+        readiness: Option<Want>,
+        /// Whether they need a liveness probe.
+        #[setting("liveness", "Liveness probes", EXCEPTION)]
+        liveness: Option<Want>,
+        /// Whether they need a startup probe.
+        #[setting("startup", "Startup probes", EXCEPTION)]
+        startup: Option<Want>,
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -58,7 +82,8 @@ pub(crate) struct Bound {
 impl Probes {
     /// Returns whether the container needs this kind of probe.
     pub(crate) fn want(&self, kind: Kind, container: &Container<'_>) -> Want {
-        self.exception(kind, container).unwrap_or(*self.wants.of(kind))
+        let Self { liveness, readiness, startup, .. } = *self;
+        self.exception(kind, container).unwrap_or(*ByKind { liveness, readiness, startup }.of(kind))
     }
 
     /// Returns whether the container needs this kind of probe, if the setting `containers` says so.
@@ -68,7 +93,8 @@ impl Probes {
         };
         let is_meant =
             |entry: &&Exception| matches(&entry.names, container.name) && matches(&entry.images, container.image);
-        *self.containers.iter().find(is_meant)?.wants.of(kind)
+        let Exception { liveness, readiness, startup, .. } = *self.containers.iter().find(is_meant)?;
+        *ByKind { liveness, readiness, startup }.of(kind)
     }
 
     /// Refuses an exception for no container, and bounds that no number can keep.
@@ -109,56 +135,9 @@ const SUCCESSES: Setting = bounds("successThreshold", "Success threshold", LIMIT
 /// Kubernetes allows a `successThreshold` only for readiness probes.
 const BOUNDS: Type = Type::Object(&[DELAY, PERIOD, TIMEOUT, FAILURES, TIME_TO_FAIL]);
 const READINESS_BOUNDS: Type = Type::Object(&[DELAY, PERIOD, TIMEOUT, FAILURES, TIME_TO_FAIL, SUCCESSES]);
+const ALL_BOUNDS: Type = Type::Object(&[
+    Setting::new("readiness", "Readiness probes", READINESS_BOUNDS, "The bounds for readiness probes."),
+    Setting::new("liveness", "Liveness probes", BOUNDS, "The bounds for liveness probes."),
+    Setting::new("startup", "Startup probes", BOUNDS, "The bounds for startup probes."),
+]);
 const EXCEPTION: Type = Type::OptionalChoice(&["required", "serving", "advised", "optional", "forbidden"]);
-
-/// The declarations of the settings.
-pub(crate) const SETTINGS: &[Setting] = &[
-    Setting::new(
-        "readiness",
-        "Readiness probes",
-        Type::Choice(&["serving", "required", "advised", "optional", "forbidden"]),
-        "Whether containers need a readiness probe. `required` makes its absence an error, and `advised` a warning. `serving` makes it \
-         an error for the container that others depend on, and a warning for the rest. `forbidden` makes its presence an error.",
-    ),
-    Setting::new(
-        "liveness",
-        "Liveness probes",
-        Type::Choice(&["advised", "required", "serving", "optional", "forbidden"]),
-        "Whether containers need a liveness probe, with the same values.",
-    ),
-    Setting::new(
-        "startup",
-        "Startup probes",
-        Type::Choice(&["optional", "required", "serving", "advised", "forbidden"]),
-        "Whether containers need a startup probe, with the same values.",
-    ),
-    Setting::new(
-        "containers",
-        "Containers",
-        Type::Objects(&[
-            Setting::new("names", "Names", Type::Texts, "Patterns for the names of the containers."),
-            Setting::new("images", "Images", Type::Texts, "Patterns for the images of the containers."),
-            Setting::new("readiness", "Readiness probes", EXCEPTION, "Whether they need a readiness probe."),
-            Setting::new("liveness", "Liveness probes", EXCEPTION, "Whether they need a liveness probe."),
-            Setting::new("startup", "Startup probes", EXCEPTION, "Whether they need a startup probe."),
-        ]),
-        "Containers with other needs. The first entry that matches a container counts. If it has names and images, one of each must \
-         match.",
-    ),
-    Setting::new(
-        "bounds",
-        "Bounds",
-        Type::Object(&[
-            Setting::new("readiness", "Readiness probes", READINESS_BOUNDS, "The bounds for readiness probes."),
-            Setting::new("liveness", "Liveness probes", BOUNDS, "The bounds for liveness probes."),
-            Setting::new("startup", "Startup probes", BOUNDS, "The bounds for startup probes."),
-        ]),
-        "The least and the greatest numbers of each kind of probe, such as `{liveness: {failureThreshold: {min: 3}}}`.",
-    ),
-    Setting::new(
-        "timeoutAbovePeriod",
-        "Timeout above the period",
-        Type::Choice(&["warn", "deny"]),
-        "The effect of a `timeoutSeconds` above `periodSeconds`. `warn` makes it a warning, and `deny` an error.",
-    ),
-];

@@ -3,44 +3,12 @@
 use std::fmt;
 
 use policy::settings::Kind;
-use policy::{Level, Setting, SettingsError};
+use policy::{Level, SettingsError};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 use workload::container::Role;
 use workload::quantity::{MILLI, Quantity};
-
-/// The declarations of the settings that each resource has.
-pub(crate) const SETTINGS: &[Setting] = &[
-    Setting::new(
-        "requests",
-        "Requests",
-        Kind::OptionalChoice(&["required", "optional"]),
-        "Whether each container needs a request. If this is not set, init containers that end need none, and a `min` makes requests \
-         required.",
-    ),
-    Setting::new(
-        "limits",
-        "Limits",
-        Kind::OptionalChoice(&["required", "optional"]),
-        "Whether each container needs a limit. If this is not set, init containers that end need none, and a `max` makes limits required.",
-    ),
-    Setting::new("min", "Minimum", Kind::Quantity, "The smallest request of a container."),
-    Setting::new("max", "Maximum", Kind::Quantity, "The largest limit of a container."),
-    Setting::new(
-        "maxLimitRequestRatio",
-        "Largest ratio",
-        Kind::Quantity,
-        "How many times its request a limit may be. If this is set, a wider ratio is an error.",
-    ),
-    Setting::new("default", "Default limit", Kind::Quantity, "The limit that `mutate: true` adds if there is none."),
-    Setting::new(
-        "defaultRequest",
-        "Default request",
-        Kind::Quantity,
-        "The request that `mutate: true` adds if there is none. Without it, the limit is the request, too.",
-    ),
-];
 
 /// A resource that the policy judges.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -86,26 +54,38 @@ enum Necessity {
     Optional,
 }
 
-/// The settings of one resource.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct Bounds {
-    requests: Option<Necessity>,
-    limits: Option<Necessity>,
-    /// The smallest request.
-    #[serde(deserialize_with = "amount")]
-    pub(crate) min: Option<Quantity>,
-    /// The largest limit.
-    #[serde(deserialize_with = "amount")]
-    pub(crate) max: Option<Quantity>,
-    #[serde(deserialize_with = "amount")]
-    max_limit_request_ratio: Option<Quantity>,
-    /// The limit that mutation adds.
-    #[serde(deserialize_with = "amount")]
-    pub(crate) default: Option<Quantity>,
-    /// The request that mutation adds.
-    #[serde(deserialize_with = "amount")]
-    pub(crate) default_request: Option<Quantity>,
+policy::settings! {
+    /// The settings of one resource.
+    pub(crate) struct Bounds {
+        /// Whether each container needs a request. If this is not set, init containers that end need none, and a `min` makes
+        /// requests required.
+        #[setting("requests", "Requests", Kind::OptionalChoice(&["required", "optional"]))]
+        requests: Option<Necessity>,
+        /// Whether each container needs a limit. If this is not set, init containers that end need none, and a `max` makes
+        /// limits required.
+        #[setting("limits", "Limits", Kind::OptionalChoice(&["required", "optional"]))]
+        limits: Option<Necessity>,
+        /// The smallest request of a container.
+        #[setting("min", "Minimum", Kind::Quantity)]
+        #[serde(deserialize_with = "amount")]
+        pub(crate) min: Option<Quantity>,
+        /// The largest limit of a container.
+        #[setting("max", "Maximum", Kind::Quantity)]
+        #[serde(deserialize_with = "amount")]
+        pub(crate) max: Option<Quantity>,
+        /// How many times its request a limit may be. If this is set, a wider ratio is an error.
+        #[setting("maxLimitRequestRatio", "Largest ratio", Kind::Quantity)]
+        #[serde(deserialize_with = "amount")]
+        max_limit_request_ratio: Option<Quantity>,
+        /// The limit that `mutate: true` adds if there is none.
+        #[setting("default", "Default limit", Kind::Quantity)]
+        #[serde(deserialize_with = "amount")]
+        pub(crate) default: Option<Quantity>,
+        /// The request that `mutate: true` adds if there is none. Without it, the limit is the request, too.
+        #[setting("defaultRequest", "Default request", Kind::Quantity)]
+        #[serde(deserialize_with = "amount")]
+        pub(crate) default_request: Option<Quantity>,
+    }
 }
 
 /// Reads an amount as exactly as Kubernetes keeps it.

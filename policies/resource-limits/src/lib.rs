@@ -21,19 +21,30 @@ use crate::view::View;
 
 policy::export!(ResourceLimits);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct ResourceLimits {
-    cpu: Bounds,
-    memory: Bounds,
-    ephemeral_storage: Bounds,
-    /// The QoS class that pods must have.
-    qos: Qos,
-    /// Whether a `LimitRange` completes the pods of a template.
-    limit_range: LimitRange,
-    /// The percentage of the memory limit that the heap must leave free.
-    heap_room: i64,
+policy::settings! {
+    /// The settings.
+    pub struct ResourceLimits {
+        /// The bounds of cpu. By default, requests are required and limits are optional.
+        #[setting("cpu", "CPU", Kind::Object(Bounds::DECLARED))]
+        cpu: Bounds,
+        /// The bounds of memory. By default, requests and limits are required, and a limit of more than 4 times its request is
+        /// a warning.
+        #[setting("memory", "Memory", Kind::Object(Bounds::DECLARED))]
+        memory: Bounds,
+        /// The bounds of ephemeral storage. By default, requests and limits are optional.
+        #[setting("ephemeralStorage", "Ephemeral storage", Kind::Object(Bounds::DECLARED))]
+        ephemeral_storage: Bounds,
+        /// The QoS class that pods must have. Kubernetes evicts `guaranteed` pods last.
+        #[setting("qos", "QoS class", Kind::Choice(&["any", "guaranteed"]))]
+        qos: Qos,
+        /// `assumed` accepts templates without requests and limits, because a LimitRange of the namespace adds them to the
+        /// pods.
+        #[setting("limitRange", "LimitRange", Kind::Choice(&["none", "assumed"]))]
+        limit_range: LimitRange,
+        /// The percentage of the memory limit that the heap must leave free. Elasticsearch advises 50.
+        #[setting("heapRoom", "Room beside the heap", Kind::Integer { default: Some(20), min: 0, max: 90 })]
+        heap_room: i64,
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -55,45 +66,7 @@ impl Policy for ResourceLimits {
     const EXPLANATIONS: Explanations = policy::explanations!("resource-limits");
     const NEW_ERRORS_WARN: bool = true;
     const TARGETS: &'static [Target] = &Target::pod_templates_and(Target::RESIZES);
-    const SETTINGS: &'static [Setting] = &[
-        Setting::new(
-            "cpu",
-            "CPU",
-            Kind::Object(bounds::SETTINGS),
-            "The bounds of cpu. By default, requests are required and limits are optional.",
-        ),
-        Setting::new(
-            "memory",
-            "Memory",
-            Kind::Object(bounds::SETTINGS),
-            "The bounds of memory. By default, requests and limits are required, and a limit of more than 4 times its request is a \
-             warning.",
-        ),
-        Setting::new(
-            "ephemeralStorage",
-            "Ephemeral storage",
-            Kind::Object(bounds::SETTINGS),
-            "The bounds of ephemeral storage. By default, requests and limits are optional.",
-        ),
-        Setting::new(
-            "qos",
-            "QoS class",
-            Kind::Choice(&["any", "guaranteed"]),
-            "The QoS class that pods must have. Kubernetes evicts `guaranteed` pods last.",
-        ),
-        Setting::new(
-            "limitRange",
-            "LimitRange",
-            Kind::Choice(&["none", "assumed"]),
-            "`assumed` accepts templates without requests and limits, because a LimitRange of the namespace adds them to the pods.",
-        ),
-        Setting::new(
-            "heapRoom",
-            "Room beside the heap",
-            Kind::Integer { default: Some(20), min: 0, max: 90 },
-            "The percentage of the memory limit that the heap must leave free. Elasticsearch advises 50.",
-        ),
-    ];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
     const MUTATES: bool = true;
 
     fn declarations() -> Vec<Declaration> {

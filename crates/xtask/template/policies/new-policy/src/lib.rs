@@ -4,28 +4,23 @@ mod findings;
 
 use policy::settings::Kind;
 use policy::{Declaration, Explanations, Finding, Policy, Review, Rule, RuleError, Rules, Setting, Target, rule};
-use serde::Deserialize;
 
 policy::export!(NewPolicy);
 
-/// The settings.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct NewPolicy {
-    /// The fewest former revisions that a StatefulSet keeps.
-    at_least: i64,
+policy::settings! {
+    /// The settings.
+    pub struct NewPolicy {
+        /// The fewest former revisions that a StatefulSet must keep.
+        #[setting("atLeast", "Fewest revisions", Kind::Integer { default: Some(1), min: 1, max: i32::MAX as i64 })]
+        at_least: i64,
+    }
 }
 
 impl Policy for NewPolicy {
     const NAME: &'static str = "new-policy";
     const EXPLANATIONS: Explanations = policy::explanations!("new-policy");
     const TARGETS: &'static [Target] = &[Target::STATEFUL_SETS];
-    const SETTINGS: &'static [Setting] = &[Setting::new(
-        "atLeast",
-        "Fewest revisions",
-        Kind::Integer { default: Some(1), min: 1, max: i32::MAX as i64 },
-        "The fewest former revisions that a StatefulSet must keep.",
-    )];
+    const SETTINGS: &'static [Setting] = Self::DECLARED;
 
     fn declarations() -> Vec<Declaration> {
         rule::declarations::<Self>()
