@@ -1,19 +1,4 @@
-# The requests that the policy checks, as in `TARGETS`. Cargo.toml and README.md give the rest of the module's metadata.
-rules:
-- apiGroups: [apps]
-  apiVersions: [v1]
-  resources: [statefulsets]
-  operations: [CREATE, UPDATE]
-# The subresource needs its own rule: the audit scanner cannot list it, and skips rules without CREATE.
-- apiGroups: [apps]
-  apiVersions: [v1]
-  resources: [statefulsets/scale]
-  operations: [UPDATE]
-- apiGroups: [policy]
-  apiVersions: [v1]
-  resources: [poddisruptionbudgets]
-  operations: [CREATE, UPDATE, DELETE]
-mutating: false
+# Cargo.toml and README.md give the rest of the module's metadata.
 contextAwareResources:
 - { apiVersion: apps/v1, kind: StatefulSet }
 - { apiVersion: policy/v1, kind: PodDisruptionBudget }
@@ -23,9 +8,25 @@ contextAwareResources:
 - { apiVersion: v1, kind: Pod }
 - { apiVersion: v1, kind: ConfigMap }
 hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kubernetes/list_resources_by_namespace]
+# `make generate` writes this part from `TARGETS` and `MUTATES`.
+rules:
+- apiGroups: [apps]
+  apiVersions: [v1]
+  resources: [statefulsets]
+  operations: [CREATE, UPDATE]
+- apiGroups: [apps]
+  apiVersions: [v1]
+  resources: [statefulsets/scale]
+  operations: [UPDATE]
+- apiGroups: [policy]
+  apiVersions: [v1]
+  resources: [poddisruptionbudgets]
+  operations: [CREATE, UPDATE, DELETE]
+mutating: false
 annotations:
+  io.artifacthub.resources: StatefulSet, PodDisruptionBudget
+# The generated part ends here.
   io.kubewarden.policy.severity: high
   io.kubewarden.policy.category: Reliability
-  io.artifacthub.resources: StatefulSet, PodDisruptionBudget
   io.artifacthub.displayName: Disruption budget
   io.artifacthub.keywords: quorum, availability, poddisruptionbudget, drain

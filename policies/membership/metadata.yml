@@ -1,4 +1,14 @@
-# The requests that the policy judges, as in `TARGETS`. Cargo.toml and README.md give the rest.
+# Cargo.toml and README.md give the rest of the module's metadata.
+# ConfigMaps can hold the list of members. Without this permission, the policy reads only the StatefulSet.
+contextAwareResources:
+- { apiVersion: v1, kind: Service }
+- { apiVersion: v1, kind: ConfigMap }
+# A StatefulSet adopts pods with the names of its members.
+- { apiVersion: apps/v1, kind: StatefulSet }
+# Static pods show whether the control plane has several nodes.
+- { apiVersion: v1, kind: Pod }
+hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kubernetes/list_resources_by_namespace]
+# `make generate` writes this part from `TARGETS` and `MUTATES`.
 rules:
 - apiGroups: [apps]
   apiVersions: [v1]
@@ -9,18 +19,10 @@ rules:
   resources: [pods]
   operations: [CREATE, UPDATE]
 mutating: false
-# ConfigMaps can hold the list of members. Without this permission, the policy reads only the StatefulSet.
-contextAwareResources:
-- { apiVersion: v1, kind: Service }
-- { apiVersion: v1, kind: ConfigMap }
-# A StatefulSet adopts pods with the names of its members.
-- { apiVersion: apps/v1, kind: StatefulSet }
-# Static pods show whether the control plane has several nodes.
-- { apiVersion: v1, kind: Pod }
-hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kubernetes/list_resources_by_namespace]
 annotations:
+  io.artifacthub.resources: StatefulSet, Deployment, Pod
+# The generated part ends here.
   io.kubewarden.policy.severity: high
   io.kubewarden.policy.category: Reliability
-  io.artifacthub.resources: StatefulSet, Deployment, Pod
   io.artifacthub.displayName: Membership
   io.artifacthub.keywords: quorum, availability, statefulset, service, dns, leader election

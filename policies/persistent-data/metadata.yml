@@ -1,4 +1,12 @@
-# The requests that the policy judges, as in `TARGETS`. Cargo.toml and README.md give the rest.
+# Cargo.toml and README.md give the rest of the module's metadata.
+contextAwareResources:
+- { apiVersion: apps/v1, kind: StatefulSet }
+- { apiVersion: policy/v1, kind: PodDisruptionBudget }
+- { apiVersion: v1, kind: ConfigMap }
+# Static pods show whether the control plane has several nodes.
+- { apiVersion: v1, kind: Pod }
+hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kubernetes/list_resources_by_namespace]
+# `make generate` writes this part from `TARGETS` and `MUTATES`.
 rules:
 - apiGroups: [apps]
   apiVersions: [v1]
@@ -9,16 +17,10 @@ rules:
   resources: [pods]
   operations: [CREATE, UPDATE]
 mutating: false
-contextAwareResources:
-- { apiVersion: apps/v1, kind: StatefulSet }
-- { apiVersion: policy/v1, kind: PodDisruptionBudget }
-- { apiVersion: v1, kind: ConfigMap }
-# Static pods show whether the control plane has several nodes.
-- { apiVersion: v1, kind: Pod }
-hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kubernetes/list_resources_by_namespace]
 annotations:
+  io.artifacthub.resources: StatefulSet, Pod
+# The generated part ends here.
   io.kubewarden.policy.severity: high
   io.kubewarden.policy.category: Reliability
-  io.artifacthub.resources: StatefulSet, Pod
   io.artifacthub.displayName: Persistent data
   io.artifacthub.keywords: quorum, availability, statefulset, storage

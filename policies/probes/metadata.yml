@@ -1,5 +1,9 @@
-# The requests that the policy checks, as in `TARGETS`. Cargo.toml and README.md give the rest of the module's metadata.
-# Jobs and CronJobs are left out, because their pods end.
+# Cargo.toml and README.md give the rest of the module's metadata.
+# ConfigMaps can hold the scripts of probes. Without this permission, the policy knows scripts only by their names.
+contextAwareResources:
+- { apiVersion: v1, kind: ConfigMap }
+hostCapabilities: [kubernetes/get_resource]
+# `make generate` writes this part from `TARGETS` and `MUTATES`.
 rules:
 - apiGroups: [""]
   apiVersions: [v1]
@@ -10,13 +14,10 @@ rules:
   resources: [daemonsets, deployments, replicasets, statefulsets]
   operations: [CREATE, UPDATE]
 mutating: false
-# ConfigMaps can hold the scripts of probes. Without this permission, the policy knows scripts only by their names.
-contextAwareResources:
-- { apiVersion: v1, kind: ConfigMap }
-hostCapabilities: [kubernetes/get_resource]
 annotations:
+  io.artifacthub.resources: Pod, PodTemplate, ReplicationController, DaemonSet, Deployment, ReplicaSet, StatefulSet
+# The generated part ends here.
   io.kubewarden.policy.severity: medium
   io.kubewarden.policy.category: Reliability
-  io.artifacthub.resources: Pod, PodTemplate, ReplicationController, DaemonSet, Deployment, ReplicaSet, StatefulSet
   io.artifacthub.displayName: Probes
   io.artifacthub.keywords: quorum, availability, liveness, readiness, startup, probe

@@ -72,7 +72,7 @@ pub(crate) fn shared_data() -> PathBuf {
 pub fn check_policy<P: policy::Policy>() {
     let differences = metadata::differences::<P>() + &settings::differences::<P>();
     if !differences.is_empty() {
-        fail(&differences);
+        fail(&(differences + "`cargo xtask generate` writes the generated part of metadata.yml"));
     }
     check_with(P::NAME, &|payload, world| {
         let payload = serde_json::from_slice(payload).map_err(|error| error.to_string())?;

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use annotate::{ContextAwareResource, PolicyType, Rule};
 use cluster::Cluster;
 use corpus::{Kinds, Requests};
 use serde::Deserialize;
@@ -14,6 +13,7 @@ use crate::calls::Host;
 use crate::engine::Engine;
 use crate::error::Error;
 use crate::grants::Grants;
+use crate::metadata::{self, ContextAwareResource, Rule};
 use crate::module::Module;
 use crate::rules::{Matched, Matcher};
 
@@ -72,12 +72,9 @@ impl Guest {
 
     /// Compiles the content of a `.wasm` file. The policy has no settings yet.
     pub(crate) fn load(engine: &Engine, wasm: &[u8]) -> Result<Self, Error> {
-        let metadata = annotate::read(wasm).map_err(|error| Error::Module(error.to_string()))?;
-        let unfit = |reason: &str| Error::Module(reason.to_owned());
-        let metadata =
-            metadata.ok_or_else(|| unfit("it has no Kubewarden metadata; add them with `kwctl annotate`"))?;
-        if metadata.policy_type == PolicyType::Raw {
-            return Err(unfit("it is a raw policy, which does not validate Kubernetes objects"));
+        let metadata = metadata::read(wasm).map_err(|error| Error::Module(format!("{error:#}")))?;
+        if metadata.policy_type.as_deref() == Some("raw") {
+            return Err(Error::Module("it is a raw policy, which does not validate Kubernetes objects".to_owned()));
         }
         Ok(Self {
             module: Module::new(engine, wasm)?,

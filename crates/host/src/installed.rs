@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use annotate::{ContextAwareResource, Rule};
 use anyhow::{Context, Result, bail, ensure};
 use cluster::Cluster;
 use policy::Level;
@@ -24,6 +23,7 @@ use crate::error::Error;
 use crate::expression::Expression;
 use crate::grants::Grants;
 use crate::guest::{Guest, ValidationResponse, kinds};
+use crate::metadata::{ContextAwareResource, Rule};
 
 /// A policy, or a group of policies, with its settings.
 pub struct Installed {

@@ -36,6 +36,7 @@ mod guest;
 mod installed;
 mod mask;
 mod memory;
+mod metadata;
 mod module;
 mod rules;
 mod selector;

@@ -7,10 +7,11 @@
 //! Selectors of objects and namespaces, and CEL conditions, belong to the installation of a policy, not to its
 //! metadata. They would be more fields of [`Matcher`], checked after the rules.
 
-use annotate::Rule;
 use cluster::Resources;
 use cluster::resources::join_api_version;
 use corpus::AdmissionRequest;
+
+use crate::metadata::Rule;
 
 /// The API version in which a policy's rules match a request.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -39,6 +39,8 @@ pub struct Entry {
     pub explanations: Explanations,
     /// The requests that it judges.
     pub targets: &'static [Target],
+    /// Whether it can change objects.
+    pub mutates: bool,
     /// Its settings for offline checks, as JSON.
     pub checker_settings: &'static str,
     /// Returns the declarations of all its settings, its own first.
@@ -57,6 +59,7 @@ impl Entry {
             declarations: P::declarations,
             explanations: P::EXPLANATIONS,
             targets: P::TARGETS,
+            mutates: P::MUTATES,
             checker_settings: P::CHECKER_SETTINGS,
             settings: || declared::<P>().collect(),
             configure: |settings| Ok(Box::new(Configured::<P>::new(settings)?)),

@@ -4,10 +4,10 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use ::annotate::{Package, Workspace};
 use anyhow::{Context, Result, bail};
 
 use crate::modules::GUEST;
+use crate::package::{Package, Workspace};
 use crate::{generate, workspace};
 
 /// The most KiB that a module should have, with its metadata. The policy-server compiles each module at every start. A larger module
@@ -65,7 +65,7 @@ pub(crate) fn annotated(workspace: &Workspace, policy: &Package) -> Result<Vec<u
     let readme = policy.folder.join("README.md");
     let readme = fs::read_to_string(&readme).with_context(|| format!("cannot read {}", shown(&readme, workspace)))?;
     let metadata = generate::metadata(policy, &policy.annotations(&readme)?)?;
-    ::annotate::annotate(&wasm, &metadata).with_context(|| format!("in {}", shown(&built, workspace)))
+    crate::metadata::annotate(&wasm, &metadata).with_context(|| format!("in {}", shown(&built, workspace)))
 }
 
 /// Removes the modules of policies that no longer exist. Programs that run all modules of the folder would still run

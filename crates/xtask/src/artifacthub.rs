@@ -13,13 +13,14 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::process::Command;
 
-use ::annotate::{Metadata, Package, Workspace};
 use anyhow::{Context, Result, bail};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::changelog::{self, Change, Section};
 use crate::generate::{self, Derived};
+use crate::metadata::Metadata;
+use crate::package::{Package, Workspace};
 use crate::process;
 use crate::{settings, workspace, yaml};
 

@@ -23,12 +23,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use corpus::Expect;
 use serde_json::{Map, Value, json};
 
 use crate::deploy::CHART;
+use crate::package::Workspace;
 use crate::process;
 use crate::workspace;
 

@@ -16,13 +16,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use ::annotate::{ContextAwareResource, Metadata, Package, Workspace};
 use anyhow::{Context, Result, bail};
 use cluster::Resources;
 use policy::Entry;
 use serde_json::{Value, json};
 
 use crate::generate::{self, Derived};
+use crate::metadata::{ContextAwareResource, Metadata};
+use crate::package::{Package, Workspace};
 use crate::settings;
 
 pub(crate) use self::server::{Args, run};

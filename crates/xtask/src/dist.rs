@@ -11,7 +11,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use flate2::{Compression, GzBuilder};
 use sha2::{Digest, Sha256};
@@ -19,6 +18,7 @@ use tempfile::TempDir;
 
 use crate::deploy::CHART;
 use crate::modules::GUEST;
+use crate::package::Workspace;
 use crate::process;
 use crate::{reproducible, versions, workspace};
 
@@ -106,7 +106,7 @@ impl Dist {
             let file = self.workspace.target.join("policies").join(&name);
             let wasm =
                 fs::read(&file).with_context(|| format!("cannot read {}; make modules builds it", file.display()))?;
-            let metadata = ::annotate::read(&wasm)?.with_context(|| format!("{name} is not annotated"))?;
+            let metadata = crate::metadata::read(&wasm)?.with_context(|| format!("{name} is not annotated"))?;
             let said = metadata.annotations.unwrap_or_default().remove("io.kubewarden.policy.version");
             if said.as_deref() != Some(&self.version) {
                 bail!("{name} says that it is {}, not {}", said.unwrap_or_default(), self.version);

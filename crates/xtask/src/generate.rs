@@ -9,11 +9,12 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use ::annotate::{Metadata, Package, Workspace};
 use anyhow::{Context, Result, bail};
 use policy::Declaration;
 use policy::settings::SHARED;
 
+use crate::metadata::{Metadata, requests};
+use crate::package::{Package, Workspace};
 use crate::{artifacthub, deploy, released, settings, workspace};
 
 /// The lines before and after the table of findings in the README of a policy.
@@ -114,6 +115,7 @@ fn derived(workspace: &Workspace) -> Result<Vec<Derived>> {
         released::derived(root)?,
     ];
     for policy in &workspace.policies {
+        files.push(Derived { file: policy.folder.join("metadata.yml"), wanted: Some(requests::file(policy)?) });
         let questions = settings::questions(&policy.name)?;
         files.push(Derived { file: policy.folder.join("questions-ui.yml"), wanted: Some(questions) });
         files.push(Derived { file: policy.folder.join("README.md"), wanted: Some(readme(root, &policy.name)?) });
@@ -148,8 +150,7 @@ fn findings_table(policy: &str, findings: &[Declaration]) -> String {
 /// Returns the metadata of a policy, with these additional annotations.
 pub(crate) fn metadata(policy: &Package, annotations: &BTreeMap<String, String>) -> Result<Metadata> {
     let name = format!("policies/{}/metadata.yml", policy.name);
-    let text = fs::read(policy.folder.join("metadata.yml")).with_context(|| format!("cannot read {name}"))?;
-    Ok(Metadata::from_yaml(&name, &text, annotations)?)
+    Ok(Metadata::from_yaml(&name, requests::file(policy)?.as_bytes(), annotations)?)
 }
 
 /// Returns the text with `part` between the marks.

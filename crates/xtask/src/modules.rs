@@ -6,10 +6,10 @@
 use std::path::Path;
 use std::process::Command;
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use cargo_metadata::{Metadata, MetadataCommand};
 
+use crate::package::Workspace;
 use crate::{annotate, workspace};
 
 /// The target for which policies are compiled.
@@ -50,7 +50,7 @@ impl Build<'_> {
         command.args(["build", "--profile", "guest", "--locked", "--target", GUEST]);
         command.arg("--target-dir").arg(&self.workspace.target);
         if self.mapped {
-            command.arg("--config").arg(::annotate::without_origin(&self.resolved()?, GUEST));
+            command.arg("--config").arg(crate::origin::without_origin(&self.resolved()?, GUEST));
         }
         for policy in policies {
             command.args(["--package", &policy.package]);

@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use tempfile::TempDir;
 
+use crate::package::Workspace;
 use crate::process;
 use crate::{dist, versions, workspace};
 

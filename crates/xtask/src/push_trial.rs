@@ -7,10 +7,10 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use ::annotate::Workspace;
 use anyhow::{Result, bail};
 use serde_json::json;
 
+use crate::package::Workspace;
 use crate::process::{self, Running};
 use crate::push::Push;
 use crate::{dist, workspace};

@@ -9,13 +9,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use cargo_metadata::Metadata;
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
 use crate::modules::{Build, GUEST};
+use crate::package::Workspace;
 use crate::{annotate, workspace};
 
 /// Two places that differ in name, length and depth.

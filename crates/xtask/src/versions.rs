@@ -6,10 +6,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use ::annotate::Workspace;
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
+use crate::package::Workspace;
 use crate::{changelog, workspace};
 
 /// Fails if the files do not name the same version: the packages, the files for Artifact Hub and Helm, the manifests

@@ -3,9 +3,10 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use ::annotate::{Package, Workspace};
 use anyhow::{Context, Result, bail};
 use cargo_metadata::{Metadata, MetadataCommand};
+
+use crate::package::{Package, Workspace};
 
 /// Returns the Cargo to call. Cargo sets its own path for the programs that it runs. If you start xtask by hand, it is
 /// `cargo`.

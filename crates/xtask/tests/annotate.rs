@@ -1,5 +1,6 @@
 //! Runs `cargo xtask annotate` in a small workspace.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
@@ -79,7 +80,10 @@ fn a_policy_gets_what_its_folder_and_its_manifest_say() {
 
     let annotated = fs::read(folder.path().join(ANNOTATED)).unwrap();
     assert!(annotated.starts_with(&module(0).unwrap()));
-    let annotations = annotate::read(&annotated).unwrap().unwrap().annotations.unwrap();
+    let text = String::from_utf8_lossy(&annotated);
+    let section: serde_json::Value =
+        serde_json::from_str(text.split_once("io.kubewarden.metadata").unwrap().1).unwrap();
+    let annotations: BTreeMap<String, String> = serde_json::from_value(section["annotations"].clone()).unwrap();
     let expected = [
         ("author", "The Quorate maintainers <maintainers@quorate.dev>"),
         ("description", "Members are odd."),
@@ -154,11 +158,7 @@ fn a_module_above_the_limit_is_written_with_a_warning() {
 fn what_is_missing_or_wrong_is_named() {
     let cases: [(&str, Option<&[u8]>, &str); 6] = [
         (MODULE, None, "target/wasm32-wasip1/guest/odd_one.wasm is not built yet: cargo xtask modules odd-one"),
-        (
-            MODULE,
-            Some(b"\0asm\x0d\0\x01\0"),
-            "in target/wasm32-wasip1/guest/odd_one.wasm: not a WebAssembly module: it is a component",
-        ),
+        (MODULE, Some(b"\0asm\x01\0"), "in target/wasm32-wasip1/guest/odd_one.wasm: broken WebAssembly module"),
         ("policies/odd-one/metadata.yml", None, "metadata.yml"),
         ("policies/odd-one/metadata.yml", Some(b"rules: []\nmutatin: true\n"), "policies/odd-one/metadata.yml:2:"),
         ("policies/odd-one/README.md", None, "README.md"),

@@ -1,4 +1,4 @@
-//! Tests of the crate, by topic.
+//! Tests of the metadata, by topic.
 
 mod hostile;
 mod metadata;
@@ -7,7 +7,7 @@ mod section;
 
 use std::collections::BTreeMap;
 
-use crate::{Error, Metadata, ProtocolVersion};
+use crate::metadata::{Error, Metadata, ProtocolVersion};
 
 /// Returns the smallest policy. It has only the exports that a host needs.
 fn guest() -> Vec<u8> {

@@ -4,8 +4,7 @@ use std::fmt;
 
 /// The reason why metadata or a module is refused.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-pub enum Error {
+pub(crate) enum Error {
     /// The metadata cannot be used: `FILE:LINE:COLUMN: FIELD: reason`.
     #[error("{0}")]
     Metadata(String),
@@ -17,9 +16,6 @@ pub enum Error {
         /// The part that is missing or unfit.
         reason: String,
     },
-    /// The bytes are not a module.
-    #[error("not a WebAssembly module: {0}")]
-    NotAModule(&'static str),
     /// The module is broken, for example cut short.
     #[error("broken WebAssembly module, at byte {offset:#x}: {reason}")]
     BrokenModule {

@@ -5,24 +5,23 @@ use std::collections::BTreeSet;
 use wasm_encoder::{CustomSection, Module, RawSection};
 use wasmparser::{BinaryReaderError, Parser, Payload, Validator};
 
-use crate::error::Error;
-use crate::metadata::{Metadata, ProtocolVersion};
+use super::error::Error;
+use super::{Metadata, ProtocolVersion};
 
 /// The name of the section.
-pub const SECTION: &str = "io.kubewarden.metadata";
+pub(crate) const SECTION: &str = "io.kubewarden.metadata";
 
 /// Returns the module with `metadata` as its last section. It replaces older metadata, and keeps all other sections.
 ///
-/// The protocol version becomes `v1`, as with kwctl.
+/// kwctl adds a second section instead, and the host then obeys the first. The protocol version becomes `v1`, as with kwctl.
 ///
 /// # Errors
-/// [`Error::NotAModule`], [`Error::BrokenModule`] or [`Error::NotAPolicy`] for the bytes, [`Error::Metadata`] for the metadata.
-pub fn annotate(wasm: &[u8], metadata: &Metadata) -> Result<Vec<u8>, Error> {
+/// [`Error::BrokenModule`] or [`Error::NotAPolicy`] for the bytes, [`Error::Metadata`] for the metadata.
+pub(crate) fn annotate(wasm: &[u8], metadata: &Metadata) -> Result<Vec<u8>, Error> {
     let metadata = Metadata { protocol_version: Some(ProtocolVersion::V1), ..metadata.clone() };
     metadata.check().map_err(|problem| Error::Metadata(format!("metadata: {problem}")))?;
     let json = serde_json::to_vec(&metadata).map_err(|reason| Error::Section(reason.to_string()))?;
 
-    check_header(wasm)?;
     Validator::new().validate_all(wasm).map_err(broken)?;
     let mut annotated = Module::new();
     let mut exports = BTreeSet::new();
@@ -57,9 +56,8 @@ pub fn annotate(wasm: &[u8], metadata: &Metadata) -> Result<Vec<u8>, Error> {
 /// Reads the section as the host does: the first one counts, and unknown keys are ignored.
 ///
 /// # Errors
-/// [`Error::NotAModule`] or [`Error::BrokenModule`] for the bytes up to the section, [`Error::Section`] for its content.
-pub fn read(wasm: &[u8]) -> Result<Option<Metadata>, Error> {
-    check_header(wasm)?;
+/// [`Error::BrokenModule`] for the bytes up to the section, [`Error::Section`] for its content.
+pub(crate) fn read(wasm: &[u8]) -> Result<Option<Metadata>, Error> {
     for payload in Parser::new(0).parse_all(wasm) {
         if let Payload::CustomSection(section) = payload.map_err(broken)?
             && section.name() == SECTION
@@ -69,22 +67,6 @@ pub fn read(wasm: &[u8]) -> Result<Option<Metadata>, Error> {
         }
     }
     Ok(None)
-}
-
-/// Names the files that people pass by mistake. The parser reports the same error for all of them.
-fn check_header(wasm: &[u8]) -> Result<(), Error> {
-    let what = match wasm {
-        [] => "the file is empty",
-        [b'\0', b'a', b's', b'm', _, _, 0, 0, ..] => return Ok(()),
-        [b'\0', b'a', b's', b'm', _, _, 1, 0, ..] => {
-            "it is a component; build the policy for wasm32-wasip1, which gives a module"
-        }
-        [b'\0', b'a', b's', b'm', ..] => "it ends within its header, or is of an unknown version",
-        [b'(', b'm', b'o', b'd', ..] => "it is WebAssembly as text; assemble it first",
-        [0x1f, 0x8b, ..] => "it is compressed; unpack it first",
-        _ => "it does not begin with `\\0asm`",
-    };
-    Err(Error::NotAModule(what))
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "it stands in map_err")]

@@ -14,7 +14,7 @@ const NEUTRAL: &str = "/cargo";
 /// `metadata` must include the dependencies.
 ///
 /// Cargo's own `trim-paths` is not stable yet. The workspace needs no such flag: Cargo names its files from its root.
-pub fn without_origin(metadata: &cargo_metadata::Metadata, guest: &str) -> String {
+pub(crate) fn without_origin(metadata: &cargo_metadata::Metadata, guest: &str) -> String {
     let dependencies = metadata.packages.iter().filter(|package| package.source.is_some());
     // REGISTRY/NAME-VERSION/Cargo.toml
     let folders: BTreeSet<_> = dependencies.filter_map(|package| package.manifest_path.parent()?.parent()).collect();

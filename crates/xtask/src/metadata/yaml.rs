@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use serde_path_to_error::Segment;
 
-use crate::error::{Error, Problem};
-use crate::metadata::Metadata;
+use super::Metadata;
+use super::error::{Error, Problem};
 
 impl Metadata {
-    /// Returns the content of a `metadata.yml` with the `derived` annotations, see [`crate::Package::annotations`].
+    /// Returns the content of a `metadata.yml` with the `derived` annotations, see [`crate::package::Package::annotations`].
     ///
     /// kwctl ignores a key that it does not know, such as `mutatign`. Here it is an error.
     ///
     /// # Errors
     /// [`Error::Metadata`] names the place of the first problem; `file` is only for that.
-    pub fn from_yaml(file: &str, text: &[u8], derived: &BTreeMap<String, String>) -> Result<Self, Error> {
+    pub(crate) fn from_yaml(file: &str, text: &[u8], derived: &BTreeMap<String, String>) -> Result<Self, Error> {
         let parsed = manifest::parse(file, text);
         if let Some(problem) = parsed.problems.first() {
             return Err(Error::Metadata(format!("{file}:{}:{}: {}", problem.line, problem.column, problem.message)));

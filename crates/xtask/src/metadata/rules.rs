@@ -1,7 +1,7 @@
 //! Refuses metadata that the API server or Kubewarden would refuse later.
 
-use crate::error::Problem;
-use crate::metadata::{ExecutionMode, Metadata};
+use super::error::Problem;
+use super::{ExecutionMode, Metadata};
 
 const OPERATIONS: [&str; 5] = ["CREATE", "UPDATE", "DELETE", "CONNECT", "*"];
 const SEVERITY: &str = "io.kubewarden.policy.severity";

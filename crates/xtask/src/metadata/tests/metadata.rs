@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{MINIMAL, from_yaml};
-use crate::Metadata;
+use crate::metadata::Metadata;
 
 #[track_caller]
 fn refused(text: &str, place: &str, reason: &str) {

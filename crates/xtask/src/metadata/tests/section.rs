@@ -1,7 +1,8 @@
 //! Tests with whole modules: which sections are written, kept or refused.
 
 use super::{from_yaml, guest, minimal};
-use crate::{Error, SECTION, annotate, read};
+use crate::metadata::section::SECTION;
+use crate::metadata::{Error, annotate, read};
 
 /// Returns a custom section whose length is padded to two bytes, as some tools write it.
 fn section(name: &str, content: &[u8]) -> Vec<u8> {
@@ -69,22 +70,6 @@ fn a_section_is_read_as_the_host_does() {
     for content in [&b""[..], b"{}", b"\xff", br#"{"rules":[],"mutating":"no"}"#] {
         let read = read(&[guest(), section(SECTION, content)].concat());
         assert!(matches!(read, Err(Error::Section(_))), "{}: {read:?}", String::from_utf8_lossy(content));
-    }
-}
-
-#[test]
-fn what_is_no_module_is_named() {
-    for (bytes, reason) in [
-        (&b""[..], "the file is empty"),
-        (b"\0asm\x01\0", "ends within its header"),
-        (b"\0asm\x0d\0\x01\0", "it is a component"),
-        (b"(module)", "as text"),
-        (b"\x1f\x8b\x08\0\0\0\0\0", "compressed"),
-        (b"\x7fELF\x02\x01\x01\0", "does not begin"),
-    ] {
-        for error in [annotate(bytes, &minimal()).unwrap_err(), read(bytes).unwrap_err()] {
-            assert!(matches!(error, Error::NotAModule(said) if said.contains(reason)), "{bytes:?}: {error}");
-        }
     }
 }
 

@@ -2,7 +2,8 @@
 
 use cargo_metadata::{MetadataCommand, PackageName, Source};
 
-use crate::{Package, Workspace, without_origin};
+use crate::origin::without_origin;
+use crate::package::{Package, Workspace};
 
 fn package() -> Package {
     Package {
@@ -51,7 +52,7 @@ fn a_workspace_has_the_policies_of_its_folder_and_a_module_no_path_of_a_machine(
     let mut metadata = MetadataCommand::new().no_deps().other_options(["--offline".to_owned()]).exec().unwrap();
     let workspace = Workspace::from_cargo_metadata(&metadata).unwrap();
     let names: Vec<_> = workspace.policies.iter().map(|policy| policy.name.as_str()).collect();
-    assert!(names.contains(&"odd-replicas") && !names.contains(&"annotate") && names.is_sorted(), "{names:?}");
+    assert!(names.contains(&"odd-replicas") && !names.contains(&"builtin") && names.is_sorted(), "{names:?}");
     assert_eq!(without_origin(&metadata, "x"), "target.x.rustflags=[]");
 
     let policy = metadata.packages.iter_mut().find(|package| package.name == "quorate-odd-replicas").unwrap();

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::{MINIMAL, from_yaml, guest, minimal};
-use crate::{annotate, read};
+use crate::metadata::{annotate, read};
 
 /// Annotates the bytes, and reads the result back.
 fn check_module(bytes: &[u8]) {

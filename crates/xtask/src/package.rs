@@ -3,39 +3,39 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use crate::error::Error;
+use crate::metadata::Error;
 
 /// The maintainers' name and address, in the form that Artifact Hub reads.
 const AUTHOR: &str = "The Quorate maintainers <maintainers@quorate.dev>";
 
 /// The workspace and its policies.
 #[derive(Debug)]
-pub struct Workspace {
+pub(crate) struct Workspace {
     /// The folder of the root manifest.
-    pub root: PathBuf,
+    pub(crate) root: PathBuf,
     /// The folder in which Cargo builds.
-    pub target: PathBuf,
+    pub(crate) target: PathBuf,
     /// The packages in `policies/NAME`, by name.
-    pub policies: Vec<Package>,
+    pub(crate) policies: Vec<Package>,
 }
 
 /// One policy. A text is empty if the manifest does not have it.
 #[derive(Debug)]
-pub struct Package {
+pub(crate) struct Package {
     /// The name, which is also that of its folder.
-    pub name: String,
+    pub(crate) name: String,
     /// The name for Cargo: `quorate-NAME`.
-    pub package: String,
+    pub(crate) package: String,
     /// The version.
-    pub version: String,
+    pub(crate) version: String,
     /// The description, in one sentence.
-    pub description: String,
+    pub(crate) description: String,
     /// The licence, as SPDX writes it.
-    pub license: String,
+    pub(crate) license: String,
     /// The repository, without `.git`: `https://github.com/OWNER/NAME`.
-    pub repository: String,
+    pub(crate) repository: String,
     /// The folder `policies/NAME`.
-    pub folder: PathBuf,
+    pub(crate) folder: PathBuf,
 }
 
 impl Workspace {
@@ -43,7 +43,7 @@ impl Workspace {
     ///
     /// # Errors
     /// [`Error::Package`] if a policy's folder has another name than its package.
-    pub fn from_cargo_metadata(metadata: &cargo_metadata::Metadata) -> Result<Self, Error> {
+    pub(crate) fn from_cargo_metadata(metadata: &cargo_metadata::Metadata) -> Result<Self, Error> {
         let home = metadata.workspace_root.join("policies");
         let mut policies = Vec::new();
         for package in &metadata.packages {
@@ -78,7 +78,7 @@ impl Workspace {
 
 impl Package {
     /// Returns the file name that Cargo gives the module: dashes become underscores.
-    pub fn module_file(&self) -> String {
+    pub(crate) fn module_file(&self) -> String {
         format!("{}.wasm", self.package.replace('-', "_"))
     }
 
@@ -86,7 +86,7 @@ impl Package {
     ///
     /// # Errors
     /// [`Error::Package`] if the repository is not on GitHub.
-    pub fn image(&self) -> Result<String, Error> {
+    pub(crate) fn image(&self) -> Result<String, Error> {
         let project = self.repository.strip_prefix("https://github.com/");
         let project = project.filter(|project| project.split('/').filter(|part| !part.is_empty()).count() == 2);
         let project = project.ok_or_else(|| {
@@ -101,7 +101,7 @@ impl Package {
     ///
     /// # Errors
     /// [`Error::Package`] if one of them would be empty, or the repository is not on GitHub.
-    pub fn annotations(&self, readme: &str) -> Result<BTreeMap<String, String>, Error> {
+    pub(crate) fn annotations(&self, readme: &str) -> Result<BTreeMap<String, String>, Error> {
         let annotations = [
             ("title", self.name.as_str()),
             ("version", &self.version),
