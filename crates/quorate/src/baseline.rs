@@ -1,6 +1,6 @@
 //! A baseline: the findings that a repository has today, so that only new ones count.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -10,8 +10,9 @@ use policy::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnostic::{Diagnostic, Report};
-use crate::input::{absolute, relative};
-use crate::report::{identities, identity};
+use crate::input::{STDIN, absolute, relative};
+use crate::report::{identity_in, with_namespace};
+use crate::variant;
 
 /// The findings of an earlier check, without lines: those change while the finding is the same.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +28,7 @@ pub struct Baseline {
 enum Count {
     /// In all files together. Earlier baselines have only this.
     Total(usize),
-    /// In each file. Variants of an object, such as `dev` and `prod`, can have the same finding. The paths are relative to the baseline.
+    /// In each [`variant`]. The paths are relative to the baseline.
     InFiles(BTreeMap<PathBuf, usize>),
 }
 
@@ -41,25 +42,13 @@ impl Count {
             total @ Self::Total(_) => total,
         }
     }
-
-    /// Counts one less for a finding in `file`. Returns whether there was one.
-    fn take(&mut self, file: &Path, object: &ObjectRef) -> bool {
-        let left = match self {
-            Self::Total(left) => Some(left),
-            Self::InFiles(files) => match files.get(file).copied().filter(|left| *left > 0) {
-                Some(_) => files.get_mut(file),
-                None => files.iter_mut().find(|(old, left)| **left > 0 && !mentions(old, object)).map(|(_, left)| left),
-            },
-        };
-        let left = left.filter(|left| **left > 0);
-        left.map(|left| *left -= 1).is_some()
-    }
 }
 
-/// Returns whether a file still exists and has the name of the object. If not, the object is now in another file.
-fn mentions(file: &Path, object: &ObjectRef) -> bool {
-    let name = object.name.as_deref().unwrap_or_default();
-    fs::read(file).is_ok_and(|text| String::from_utf8_lossy(&text).contains(name))
+/// Returns whether a variant may still have the object. If not, the object has moved.
+fn may_have(variant: &Path, object: &ObjectRef) -> bool {
+    let (source, name) = (variant::source(variant), object.name.as_deref().unwrap_or_default());
+    let is_in = |text: &str| text.contains(name) && text.contains(&object.kind);
+    source != variant || source.is_dir() || fs::read(source).is_ok_and(|text| is_in(&String::from_utf8_lossy(&text)))
 }
 
 impl Baseline {
@@ -67,11 +56,13 @@ impl Baseline {
     pub fn of(report: &Report) -> Self {
         let mut baseline = Self::default();
         for diagnostic in &report.diagnostics {
-            let file = absolute(Path::new(&*diagnostic.place.file));
-            for name in identities(diagnostic) {
-                let count = baseline.findings.entry(name).or_insert_with(|| Count::InFiles(BTreeMap::new()));
+            for (object, variant) in diagnostic.variants() {
+                let count = baseline
+                    .findings
+                    .entry(identity_in(diagnostic, object))
+                    .or_insert_with(|| Count::InFiles(BTreeMap::new()));
                 if let Count::InFiles(files) = count {
-                    *files.entry(file.clone()).or_default() += 1;
+                    *files.entry(variant::absolute(variant)).or_default() += 1;
                 }
             }
         }
@@ -123,18 +114,47 @@ impl Baseline {
 
     /// Hides the findings that the baseline has.
     pub fn apply(mut self, report: &mut Report) {
-        report.hide(|diagnostic| {
-            let file = absolute(Path::new(&*diagnostic.place.file));
-            // Baselines of before Quorate read `targetNamespace` and `destination` have another namespace.
-            let namespace = diagnostic.object.namespace.as_ref().map(|_| DEFAULT_NAMESPACE.to_owned());
-            let object = ObjectRef { namespace, ..diagnostic.object.clone() };
-            let before = identity(&Diagnostic { object, ..diagnostic.clone() });
-            // Some environments that had it may be gone, and older baselines name only one.
-            let mut take =
-                |name: &String| self.findings.get_mut(name).is_some_and(|count| count.take(&file, &diagnostic.object));
-            identities(diagnostic).iter().filter(|name| take(name)).count() > 0 || take(&before)
+        report.hide(|finding| {
+            self.take_total(finding) || !finding.keep_new(|it, object, variant| !self.take(it, object, variant))
         });
     }
+
+    /// Counts one less for a finding in an earlier baseline. Returns whether it had the finding for any variant.
+    fn take_total(&mut self, finding: &Diagnostic) -> bool {
+        let mut take = |name: &String| match self.findings.get_mut(name) {
+            Some(Count::Total(left)) => take_one(left),
+            _ => false,
+        };
+        let names: BTreeSet<String> = finding.variants().map(|(object, _)| identity_in(finding, object)).collect();
+        names.iter().filter(|name| take(name)).count() > 0 || take(&in_default_namespace(finding))
+    }
+
+    /// Counts one less for a finding in a variant, or in the place from which its object has moved. Returns whether there was one.
+    fn take(&mut self, finding: &Diagnostic, object: &ObjectRef, variant: &str) -> bool {
+        let (name, own) = (identity_in(finding, object), variant::absolute(variant));
+        let Some(Count::InFiles(files)) = self.findings.get_mut(&name) else { return false };
+        if let Some(left) = files.get_mut(&own) {
+            return take_one(left);
+        }
+        // Other findings show that the object was here before, so it has not moved.
+        let about = format!(": {} ", with_namespace(object));
+        let is_here = |count: &Count| matches!(count, Count::InFiles(files) if files.contains_key(&own));
+        let was_here = self.findings.iter().any(|(name, count)| is_here(count) && format!("{name} ").contains(&about));
+        let Some(Count::InFiles(files)) = self.findings.get_mut(&name).filter(|_| !was_here) else { return false };
+        // Standard input can be any variant.
+        files.iter_mut().any(|(old, left)| (variant == STDIN || !may_have(old, object)) && take_one(left))
+    }
+}
+
+/// Counts one less. Returns whether there was one.
+fn take_one(left: &mut usize) -> bool {
+    left.checked_sub(1).map(|less| *left = less).is_some()
+}
+
+/// Returns the identity in baselines of before Quorate read `targetNamespace` and `destination`.
+fn in_default_namespace(finding: &Diagnostic) -> String {
+    let namespace = finding.object.namespace.as_ref().map(|_| DEFAULT_NAMESPACE.to_owned());
+    identity_in(finding, &ObjectRef { namespace, ..finding.object.clone() })
 }
 
 /// Returns the absolute folder of a file.

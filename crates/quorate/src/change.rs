@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use policy::Level;
+use policy::{Level, ObjectRef};
 
 use crate::applied::Applied;
 use crate::check::Checker;
@@ -13,7 +13,8 @@ use crate::environments::Environments;
 use crate::input::{Content, Input, absolute};
 use crate::load::whole;
 use crate::old_objects::OldObjects;
-use crate::report::identities;
+use crate::report::identity_in;
+use crate::variant;
 
 impl Checker {
     /// Checks the change from the inputs `old` to the inputs `new`. It reports only findings that are new or worse. Findings about
@@ -33,7 +34,7 @@ impl Checker {
                 not_compared.insert(it.place.input);
                 return true;
             }
-            known.has(it, new)
+            !it.keep_new(|finding, object, variant| !known.has(finding, object, variant))
         });
         report.notes.extend(not_compared.into_iter().map(|input| {
             Note {
@@ -69,8 +70,7 @@ struct Known {
     old_files: HashSet<PathBuf>,
 }
 
-/// The file of a finding, and the rest of its identity. Variants can have the same findings, so each file has its own. Files that are gone
-/// may have another name now, and are absent here.
+/// The variant of a finding, and the rest of its identity. Variants that are gone may have another name now, and are absent here.
 type Key = (Option<PathBuf>, String);
 
 impl Known {
@@ -80,8 +80,8 @@ impl Known {
         let mut findings: HashMap<Key, (Level, i64)> = HashMap::new();
         for diagnostic in &before.diagnostics {
             let weight = (diagnostic.level, diagnostic.measure);
-            for key in keys(diagnostic, old, &new_files) {
-                let known = findings.entry(key).or_insert(weight);
+            for (object, variant) in diagnostic.variants() {
+                let known = findings.entry(key(diagnostic, object, variant, &new_files)).or_insert(weight);
                 *known = weight.max(*known);
             }
         }
@@ -89,18 +89,16 @@ impl Known {
     }
 
     /// Returns whether there was such a finding before, and it was no better.
-    fn has(&self, diagnostic: &Diagnostic, new: &[Input]) -> bool {
-        let is_known = |key: &Key| {
-            let known = self.findings.get(key);
-            known.is_some_and(|known| (diagnostic.level, diagnostic.measure) <= *known)
-        };
-        keys(diagnostic, new, &self.old_files).iter().all(is_known)
+    fn has(&self, diagnostic: &Diagnostic, object: &ObjectRef, variant: &str) -> bool {
+        let known = self.findings.get(&key(diagnostic, object, variant, &self.old_files));
+        known.is_some_and(|known| (diagnostic.level, diagnostic.measure) <= *known)
     }
 }
 
-/// Returns the key of a finding in each environment. `others` are the files of the other revision.
-fn keys(diagnostic: &Diagnostic, inputs: &[Input], others: &HashSet<PathBuf>) -> Vec<Key> {
-    let file = inputs[diagnostic.place.input].file_today(&diagnostic.place.file);
-    let file = Some(file).filter(|file| others.contains(file));
-    identities(diagnostic).into_iter().map(|identity| (file.clone(), identity)).collect()
+/// Returns the key of a finding in a variant. `others` are the inputs of the other revision.
+fn key(diagnostic: &Diagnostic, object: &ObjectRef, variant: &str, others: &HashSet<PathBuf>) -> Key {
+    (
+        Some(variant::absolute(variant)).filter(|it| others.contains(variant::source(it))),
+        identity_in(diagnostic, object),
+    )
 }

@@ -22,12 +22,12 @@ use crate::load::{Loaded, Object, load, only_note, whole};
 use crate::merge::{join, merge};
 use crate::nodes::Drains;
 use crate::old_objects::OldObjects;
-use crate::releases::{Releases, USED};
+use crate::releases::{self, Releases, USED};
 use crate::render::charts::{ChartName, Charts};
 use crate::render::{Renderer, kustomize};
 use crate::scope::Scope;
-use crate::survival;
 use crate::systems::{self, Observer};
+use crate::{survival, variant};
 
 /// The annotation `quorate.dev/exempt-POLICY` counts without further settings: it is reviewed together with the manifest.
 const EXEMPT: &str = "exempt";
@@ -177,9 +177,19 @@ impl Checker {
         let deployed = systems::deployed(contents);
         report.notes.extend(systems::not_judged(contents, &deployed));
         let environments = Environments::of(inputs, contents);
+        let name_variants = |report: &mut Report| {
+            for finding in &mut report.diagnostics {
+                let input = finding.place.input;
+                let environment =
+                    contents[input].first().and_then(|(object, value)| releases::environment(object, value));
+                finding.variant = variant::name(&inputs[input].name, environment).into();
+            }
+        };
+        name_variants(&mut report);
         let refused = std::mem::take(&mut report.diagnostics);
         let judge = |all: &Vec<usize>| {
             let mut report = self.judge(all.iter().flat_map(|input| &contents[*input]));
+            name_variants(&mut report);
             if self.is_mapping {
                 survival::add(&mut report, &refused);
             }

@@ -295,7 +295,7 @@ impl Config {
                 *used = true;
                 is_suppressed |= suppression.until.is_none_or(|until| today <= until);
             }
-            *used |= diagnostic.others.iter().any(|object| self.suppresses(suppression, diagnostic, object));
+            *used |= diagnostic.others.iter().any(|(object, _)| self.suppresses(suppression, diagnostic, object));
         }
         is_suppressed
     }

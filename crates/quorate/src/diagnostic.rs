@@ -10,8 +10,8 @@ use serde::Serialize;
 use serde_json::Value;
 use workload::edit::Edit;
 
-use crate::explain;
 use crate::system::System;
+use crate::{explain, variant};
 
 /// A place in an input.
 #[derive(Debug, Clone)]
@@ -51,10 +51,12 @@ pub struct Diagnostic {
     pub level: Level,
     /// The object that `path` is in.
     pub object: ObjectRef,
-    /// The same object in other environments, which have the same finding.
-    pub(crate) others: Vec<ObjectRef>,
+    /// The file, kustomization or release that deploys the object. See [`crate::variant`].
+    pub(crate) variant: Arc<str>,
+    /// The same object in other variants, which have the same finding.
+    pub(crate) others: Vec<(ObjectRef, Arc<str>)>,
     /// Those of the environments for which the configuration suppresses it.
-    pub(crate) passed: Vec<ObjectRef>,
+    pub(crate) passed: Vec<(ObjectRef, Arc<str>)>,
     /// The StatefulSet whose Service it is about, or the like.
     pub(crate) judged: Option<ObjectRef>,
     /// The part of the object that it is about, such as the name of a container; empty for the object as a whole.
@@ -110,7 +112,33 @@ impl Diagnostic {
                 self.place.kustomizations.push(name);
             }
         }
-        self.others.extend([other.object].into_iter().chain(other.others).filter(|it| *it != self.object));
+        for it in [(other.object, other.variant)].into_iter().chain(other.others) {
+            if (&it.0, &it.1) != (&self.object, &self.variant) && !self.others.contains(&it) {
+                self.others.push(it);
+            }
+        }
+    }
+
+    /// Returns the object in each variant that has the finding.
+    pub(crate) fn variants(&self) -> impl Iterator<Item = (&ObjectRef, &Arc<str>)> {
+        [(&self.object, &self.variant)].into_iter().chain(self.others.iter().map(|it| (&it.0, &it.1)))
+    }
+
+    /// Keeps only the variants in which the finding is new. Returns whether there are any.
+    pub(crate) fn keep_new(&mut self, mut is_new: impl FnMut(&Self, &ObjectRef, &str) -> bool) -> bool {
+        let new = self.variants().filter(|(object, variant)| is_new(self, object, variant));
+        let mut new: Vec<_> = new.map(|(object, variant)| (object.clone(), Arc::clone(variant))).collect();
+        if new.is_empty() {
+            return false;
+        }
+        if new.len() <= self.others.len() {
+            self.place
+                .kustomizations
+                .retain(|name| new.iter().any(|(_, it)| variant::absolute(it) == variant::absolute(name)));
+        }
+        (self.object, self.variant) = new.remove(0);
+        self.others = new;
+        true
     }
 
     /// Returns an error of the checker itself, without a reason and without advice.
@@ -121,6 +149,7 @@ impl Diagnostic {
             code: Cow::Borrowed(code),
             level: Level::Error,
             object,
+            variant: Arc::clone(&place.file),
             others: Vec::new(),
             passed: Vec::new(),
             judged: None,
@@ -145,8 +174,8 @@ impl Diagnostic {
     /// Gives the finding to the next environment that has it, or to the next policy that reports the same. Returns whether one was left.
     pub(crate) fn pass_on(&mut self) -> bool {
         if !self.others.is_empty() {
-            let next = self.others.remove(0);
-            self.passed.push(std::mem::replace(&mut self.object, next));
+            self.passed.push((self.object.clone(), Arc::clone(&self.variant)));
+            (self.object, self.variant) = self.others.remove(0);
             return true;
         }
         if self.also_by.is_empty() {

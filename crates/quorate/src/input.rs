@@ -50,20 +50,6 @@ pub enum Content {
 }
 
 impl Input {
-    /// Returns the absolute path that a file of this input has today. The files of another revision lie in a folder of their own, and
-    /// only the input has today's name.
-    pub(crate) fn file_today(&self, file: &str) -> PathBuf {
-        let file = absolute(Path::new(file));
-        let Content::Folder(_, folder) = &self.content else { return file };
-        // The ends of both paths are the same, and the rest is the folder with all files.
-        let (mut folder, mut today) = (absolute(folder), absolute(Path::new(&self.name)));
-        while folder.file_name().is_some() && folder.file_name() == today.file_name() {
-            folder.pop();
-            today.pop();
-        }
-        file.strip_prefix(&folder).map(|inside| today.join(inside)).unwrap_or(file)
-    }
-
     /// Its bytes.
     ///
     /// # Errors

@@ -54,6 +54,7 @@ mod scope;
 mod survival;
 mod system;
 mod systems;
+mod variant;
 mod words;
 mod wrong_value;
 

@@ -438,10 +438,23 @@ fn check(args: &CheckArgs) -> Result<u8> {
         };
         Ok(checker)
     })?;
+    let not_judged = report.systems.iter().filter(|system| system.status == Status::NotJudged).count();
+    let lacks_judgement = (args.require_judged || config.require_judged) && not_judged > 0;
     if let Some(file) = &args.write_baseline {
+        let name = file.display();
+        ensure!(
+            report.problems.is_empty(),
+            "{name} is not written: some inputs cannot be read; quorate check shows them"
+        );
+        ensure!(!lacks_judgement, "{name} is not written: some inputs are not judged, but requireJudged is set");
+        if not_judged > 0 {
+            writeln!(
+                io::stderr(),
+                "quorate: the baseline lacks the inputs that are not judged; quorate check shows them"
+            )?;
+        }
         let baseline = Baseline::of(&report);
         baseline.write(file)?;
-        ensure!(report.problems.is_empty(), "some inputs cannot be read; quorate check shows them");
         return print(|out| writeln!(out, "wrote {} findings to {}", baseline.len(), file.display()));
     }
     if let Some(file) = args.baseline.clone().or_else(|| config.baseline()) {
@@ -466,8 +479,7 @@ fn check(args: &CheckArgs) -> Result<u8> {
         }
     }
     let mut code = report.verdict(fail_on).exit_code();
-    let not_judged = report.systems.iter().filter(|system| system.status == Status::NotJudged).count();
-    if (args.require_judged || config.require_judged) && not_judged > 0 {
+    if lacks_judgement {
         // The machine-readable formats have no place for it.
         let _ =
             writeln!(io::stderr(), "quorate: {not_judged} systems or inputs are not judged, but requireJudged is set");

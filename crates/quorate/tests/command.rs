@@ -990,7 +990,39 @@ fn a_baseline_counts_for_each_variant_alone() {
     assert_eq!(even(&["."]), 1);
     // The object moves out of a file that stays.
     fs::write(folder.path().join("dev/zk.yaml"), "").unwrap();
-    assert_eq!(even(&["prod"]), 0);
+    fs::write(folder.path().join("dev/moved.yaml"), &broken).unwrap();
+    assert_eq!((even(&["dev"]), even(&["prod"])), (0, 1));
+}
+
+#[test]
+fn a_finding_of_one_overlay_hides_none_of_another() {
+    let (base, plain) = (members(4), b"resources: [../base]\n");
+    let folder = folder(&[
+        ("base/zk.yaml", base.as_bytes()),
+        ("base/kustomization.yaml", b"resources: [zk.yaml]\n"),
+        ("dev/kustomization.yaml", plain),
+        ("prod/kustomization.yaml", b"resources: [../base]\nreplicas: [{ name: zk, count: 3 }]\n"),
+    ]);
+    let here = folder.path();
+    for words in ["init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm a"] {
+        assert!(Command::new("git").args(words.split(' ')).current_dir(here).status().unwrap().success());
+    }
+    quorate(here, &["check", "--write-baseline", "old.json"]);
+    fs::write(here.join("prod/kustomization.yaml"), plain).unwrap();
+    for [flag, old] in [["--baseline", "old.json"], ["--against", "HEAD"]] {
+        let (_, told) = quorate(here, &["check", flag, old, "--format", "github"]);
+        assert!(
+            told.contains("in the kustomization prod: 4 members survive") && !told.contains("kustomization dev"),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn an_unreadable_input_leaves_the_baseline_alone() {
+    let folder = folder(&[("zk.yaml", b"kind: ["), ("old.json", b"as before")]);
+    assert_eq!(quorate(folder.path(), &["check", "--write-baseline", "old.json", "zk.yaml"]).0, 2);
+    assert_eq!(fs::read(folder.path().join("old.json")).unwrap(), b"as before");
 }
 
 #[test]

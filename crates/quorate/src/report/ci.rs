@@ -70,10 +70,10 @@ pub fn gitlab(report: &Report, out: &mut impl Write) -> io::Result<()> {
 }
 
 fn text(diagnostic: &Diagnostic) -> String {
-    let Diagnostic { object, message, why, advice, .. } = diagnostic;
+    let Diagnostic { message, why, advice, .. } = diagnostic;
     let created = diagnostic.creates.as_ref().map(one_line_yaml).unwrap_or_default();
     let parts = [
-        format!("{}: {message}", object.spoken()),
+        format!("{}: {message}", super::object_of(diagnostic)),
         format!("why: {why}"),
         format!("fix: {advice}"),
         format!("add: {created}"),

@@ -64,11 +64,7 @@ fn write_system(system: &System, findings: &[&Diagnostic], styles: &Styles, out:
 /// Writes a finding, with its place and its object on a line of their own.
 fn write_finding(finding: &Diagnostic, indent: &str, styles: &Styles, out: &mut impl Write) -> io::Result<()> {
     let Styles { place: at, label, .. } = styles;
-    write!(out, "{indent}{at}{}{at:#}: {}", place(&finding.place), safe(&finding.object.spoken()))?;
-    if let Some((name, others)) = finding.place.kustomizations.split_first() {
-        let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
-        write!(out, ", in the kustomization {}{more}", safe(name))?;
-    }
+    write!(out, "{indent}{at}{}{at:#}: {}", place(&finding.place), safe(&super::object_of(finding)))?;
     let (level, name) = (styles.of(finding.level), finding.level.as_str());
     writeln!(out, "\n{indent}  {level}{name}{level:#}: {}", message(finding, styles))?;
     let created = finding.creates.as_ref().map(one_line_yaml).unwrap_or_default();

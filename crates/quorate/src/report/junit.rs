@@ -28,7 +28,7 @@ pub fn write(report: &Report, fail_on: Level, out: &mut impl Write) -> io::Resul
             diagnostic.advice
         );
         status.set_message(safe(&diagnostic.message)).set_type(diagnostic.level.as_str()).set_description(safe(&text));
-        let name = safe(&format!("{}: {}/{}", diagnostic.object.spoken(), diagnostic.policy, diagnostic.code));
+        let name = safe(&format!("{}: {}/{}", super::object_of(diagnostic), diagnostic.policy, diagnostic.code));
         let mut case = TestCase::new(name, status);
         case.set_classname(&*diagnostic.place.file);
         suite.add_test_case(case);

@@ -22,21 +22,36 @@ use std::collections::HashMap;
 use std::fs;
 use std::hash::Hash;
 
+use policy::ObjectRef;
+
 use crate::diagnostic::{Diagnostic, Place};
 use crate::input::STDIN;
 
 /// Returns the policy and the code of a finding, and the object and the part of it that it is about. Files and lines change while the
 /// finding is the same.
 pub(crate) fn identity(diagnostic: &Diagnostic) -> String {
-    let Diagnostic { policy, code, object, subject, .. } = diagnostic;
-    let namespace = object.namespace.as_deref().map(|namespace| format!(" in {namespace}")).unwrap_or_default();
-    format!("{policy}/{code}: {}{namespace} {subject}", object.spoken()).trim_end().to_owned()
+    identity_in(diagnostic, &diagnostic.object)
 }
 
-/// Returns the identity of a finding in each environment that has it.
-pub(crate) fn identities(diagnostic: &Diagnostic) -> Vec<String> {
-    let objects = [&diagnostic.object].into_iter().chain(&diagnostic.others);
-    objects.map(|object| identity(&Diagnostic { object: object.clone(), ..diagnostic.clone() })).collect()
+/// Returns the identity of a finding about one variant of its object.
+pub(crate) fn identity_in(diagnostic: &Diagnostic, object: &ObjectRef) -> String {
+    let Diagnostic { policy, code, subject, .. } = diagnostic;
+    format!("{policy}/{code}: {} {subject}", with_namespace(object)).trim_end().to_owned()
+}
+
+/// Returns the kind, the name and the namespace of an object.
+pub(crate) fn with_namespace(object: &ObjectRef) -> String {
+    object.spoken() + &object.namespace.as_deref().map(|namespace| format!(" in {namespace}")).unwrap_or_default()
+}
+
+/// Returns the object of a finding. If its file is shared, the kustomizations with the finding follow.
+fn object_of(finding: &Diagnostic) -> String {
+    let object = finding.object.spoken();
+    match finding.place.kustomizations.as_slice() {
+        [] => object,
+        [name] => format!("{object}, in the kustomization {name}"),
+        [name, others @ ..] => format!("{object}, in the kustomization {name} and {} more", others.len()),
+    }
 }
 
 /// Returns the items with the same key together, in the order of the first ones.

@@ -74,8 +74,8 @@ fn rule(explanation: &explain::Explanation) -> Value {
 }
 
 fn result(diagnostic: &Diagnostic) -> Value {
-    let Diagnostic { policy, code, object, message, why, advice, .. } = diagnostic;
-    let parts = [format!("{}: {message}", object.spoken()), why.clone(), advice.clone()];
+    let Diagnostic { policy, code, message, why, advice, .. } = diagnostic;
+    let parts = [format!("{}: {message}", super::object_of(diagnostic)), why.clone(), advice.clone()];
     let text: Vec<String> = parts.iter().filter(|part| !part.is_empty()).map(|part| sentence(part)).collect();
     json!({
         "ruleId": format!("{policy}/{code}"),
