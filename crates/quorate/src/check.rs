@@ -161,8 +161,8 @@ impl Checker {
         let inputs = [input];
         let mut report = Report::default();
         let contents = self.load(&inputs, &mut report);
-        let report = self.check_loaded(&inputs, &contents, report);
-        let drains = Drains::new(contents.iter().flatten(), &report.systems, not_read);
+        let mut report = self.check_loaded(&inputs, &contents, report);
+        let drains = Drains::new(contents.iter().flatten(), &mut report.systems, not_read);
         std::mem::forget(contents);
         (report, drains)
     }

@@ -12,7 +12,7 @@ use crate::input::{Content, Input};
 use crate::render::on_path;
 
 /// The built-in kinds that the rules and the analysis of drains read.
-const RESOURCES: [&str; 9] = [
+const RESOURCES: [&str; 10] = [
     "nodes",
     "pods",
     "poddisruptionbudgets.policy",
@@ -22,6 +22,7 @@ const RESOURCES: [&str; 9] = [
     "services",
     "horizontalpodautoscalers.autoscaling",
     "limitranges",
+    "configmaps",
 ];
 
 /// A kind of object that could not be read.

@@ -543,9 +543,12 @@ fn cluster(args: &ClusterArgs) -> Result<u8> {
             nodes::write(&drains, args.color.is_used(), out)
         }
     })?;
+    let has_problems = !report.problems.is_empty();
+    // The process ends here, so nothing needs to be freed.
+    std::mem::forget(report);
     let is_bad = |node: &NodeState| node.can_be_drained == Some(false) || !node.costs.is_empty();
     Ok(match () {
-        () if !report.problems.is_empty() => TROUBLE,
+        () if has_problems => TROUBLE,
         () => drains.nodes.iter().any(is_bad).into(),
     })
 }

@@ -3,12 +3,11 @@
 use std::sync::LazyLock;
 
 use foldhash::HashMap;
-use operators::codes::MALFORMED;
+use operators::codes::{DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, MALFORMED};
 use policy::cluster::DISRUPTION_BUDGETS;
-use policy::quorum::tolerance;
 use policy::{Disruption, Level, ObjectRef};
 use serde::Serialize;
-use workload::catalogue::SYSTEMS;
+use workload::catalogue;
 
 use crate::diagnostic::{CHECKER, Diagnostic, Note, NoteKind, Report};
 use crate::system::{Status, System};
@@ -100,15 +99,30 @@ fn survival(system: &System, disruption: Disruption, findings: &[&Diagnostic], u
     if !errors.is_empty() {
         return of(Outcome::Fails, errors);
     }
-    let warnings: Vec<_> = with(Level::Warning).collect();
+    let temporary: Vec<_> = findings.iter().copied().filter(|it| is_temporary(it)).collect();
+    if disruption == Disruption::FullRestart && !temporary.is_empty() {
+        return of(Outcome::Fails, temporary);
+    }
+    let is_copied = !temporary.is_empty()
+        && system.needed().is_some_and(|needed| Some(needed) < system.members)
+        && system.system.and_then(catalogue::system).is_some_and(|known| known.storage().needed.is_none());
+    let warnings: Vec<_> = with(Level::Warning).filter(|it| !(is_copied && is_temporary(it))).collect();
     if !warnings.is_empty() {
         return of(Outcome::Unknown, warnings);
     }
     let (outcome, reason) = match unread {
         Some(note) => (Outcome::Unknown, note.message.clone()),
+        None if is_copied && disruption == Disruption::PodReplaced => {
+            (Outcome::Survives, "it copies the data from the others".to_owned())
+        }
         None => without_findings(system, disruption),
     };
     Survival { disruption, outcome, reason, findings: Vec::new() }
+}
+
+/// Returns whether the finding says that the data of each member is deleted with its pod.
+fn is_temporary(finding: &Diagnostic) -> bool {
+    [DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME].contains(&&*finding.code)
 }
 
 /// Returns whether the fault becomes a failure in this event. A drain, an update and a full restart replace pods, too.
@@ -146,9 +160,8 @@ fn without_findings(system: &System, disruption: Disruption) -> (Outcome, String
         return unknown(system.reason.as_deref().unwrap_or_default());
     }
     let members = system.members.unwrap_or_default();
-    // Some systems keep each part of their data on a group of the members, and each group votes by itself.
-    let known = SYSTEMS.iter().find(|known| Some(known.id) == system.system);
-    let voters = known.and_then(|known| known.group).map_or(members, |group| members.min(group.into()));
+    let spare = members - system.needed().unwrap_or(members);
+    let has_sets = system.sets.len() > 1;
     match (disruption, system.votes) {
         (Disruption::ZoneFails, _) => unknown("the number of zones is not known"),
         (Disruption::PodReplaced | Disruption::FullRestart, _) if system.has_volumes => {
@@ -161,16 +174,15 @@ fn without_findings(system: &System, disruption: Disruption) -> (Outcome, String
         (_, None) => unknown("nothing says whether its members vote"),
         (_, Some(_)) if members == 0 => unknown("the number of its members is not known"),
         (_, Some(_)) if members == 1 => unknown("it has only one member, and stops until that runs again"),
-        (_, Some(true)) if tolerance(voters) == 0 => {
-            (Outcome::Unknown, format!("none of its {members} members may be missing"))
-        }
+        (_, Some(true)) if spare == 0 => (Outcome::Unknown, format!("none of its {members} members may be missing")),
         (_, Some(false)) => unknown("its members do not vote, so Quorate does not know how many must run"),
-        (Disruption::NodeFails, _) => {
-            (Outcome::Survives, format!("{} of {members} members may fail", tolerance(voters)))
+        (Disruption::NodeFails, _) if has_sets => unknown("members of its different StatefulSets may share a node"),
+        // An operator takes one set after the other.
+        (Disruption::Update, _) if has_sets && system.objects.iter().any(|it| it.object.kind == "StatefulSet") => {
+            unknown("its StatefulSets do not wait for each other, so update one at a time")
         }
+        (Disruption::NodeFails, _) => (Outcome::Survives, format!("{spare} of {members} members may fail")),
         (Disruption::Update, _) => (Outcome::Survives, "one member at a time".to_owned()),
-        (_, _) => {
-            (Outcome::Survives, format!("at least {} of {members} members keep running", members - tolerance(voters)))
-        }
+        (_, _) => (Outcome::Survives, format!("at least {} of {members} members keep running", members - spare)),
     }
 }

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use policy::ObjectRef;
+use policy::quorum::tolerance;
 use serde::Serialize;
-use workload::catalogue::{Model, SYSTEMS};
+use workload::catalogue::{self, Model, SYSTEMS};
 
 use crate::diagnostic::Place;
 use crate::survival::Survival;
@@ -37,6 +38,8 @@ pub struct System {
     pub(crate) chart: Option<String>,
     /// Whether each of its members has a volume that outlives its pod.
     pub(crate) has_volumes: bool,
+    /// Its StatefulSets, also those that an operator stands for.
+    pub(crate) sets: Vec<ObjectRef>,
     /// The Services of its members, if these are in several namespaces.
     pub(crate) services: BTreeSet<String>,
     /// The most members that can run on one node, if that is known. Until the map asks the rules, it is 1 for a single StatefulSet.
@@ -84,6 +87,7 @@ impl System {
             is_source: true,
             chart: None,
             has_volumes: false,
+            sets: Vec::new(),
             services: BTreeSet::new(),
             most_on_a_node: None,
             disruptions: Vec::new(),
@@ -100,6 +104,13 @@ impl System {
             // Many names have a second part, as in `redis-cluster`.
             voting.filter_map(|system| system.id.split('-').next()).any(|word| word.len() > 2 && has(word))
         })
+    }
+
+    /// Returns how many members must run, if they vote. Where groups of them vote on a part of the data each, every group needs its majority.
+    pub(crate) fn needed(&self) -> Option<i64> {
+        let members = self.members.filter(|_| self.votes == Some(true))?;
+        let group = self.system.and_then(catalogue::system).and_then(|known| known.group);
+        Some(members - tolerance(group.map_or(members, |group| members.min(group.into()))))
     }
 
     /// Returns the positions of the inputs that it comes from.

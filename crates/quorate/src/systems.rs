@@ -274,20 +274,21 @@ impl Ensembles<'_> {
             };
             let has_volumes = ensemble.objects.iter().filter(is_set).all(|it| has_volumes(it) && has_data(it));
             // The rules of a StatefulSet say nothing about the members in another one.
-            let sets = ensemble.objects.iter().filter(|it| applied.identities[**it].kind == "StatefulSet").count();
+            let sets = ensemble.objects.iter().map(|it| &applied.identities[*it]).filter(|it| it.kind == "StatefulSet");
+            let sets = sets.cloned().collect();
             let (mut objects, mut seen) = (Vec::new(), HashSet::default());
             for position in ensemble.objects {
                 let twin = existing.get(&applied.identities[position]).copied();
                 let own = [applied.created.source(position)].into_iter().chain(twin);
                 objects.extend(own.filter(|position| seen.insert(*position)));
             }
-            let mut system = System { has_volumes, ..of_objects(applied, &objects)? };
+            let mut system = System { has_volumes, sets, ..of_objects(applied, &objects)? };
             system.system = known.map(|system| system.id);
             let seen = ensemble.seen;
             system.votes = seen.as_ref().and_then(|seen| seen.votes);
             system.members = seen.as_ref().and_then(|seen| seen.members).filter(|_| ensemble.unread.is_none());
             system.services = seen.map(|seen| seen.services).unwrap_or_default();
-            system.most_on_a_node = (sets == 1).then_some(1);
+            system.most_on_a_node = (system.sets.len() == 1).then_some(1);
             (system.status, system.reason) = match ensemble.unread {
                 Some(reason) => (Status::NotJudged, Some(reason)),
                 None if system.votes.is_none() => (Status::NotRecognised, Some(UNKNOWN.to_owned())),
@@ -311,6 +312,7 @@ pub(crate) fn join_namespaces(systems: Vec<System>) -> Vec<System> {
                 other.members = other.members.zip(system.members).map(|(one, more)| one + more);
                 other.has_volumes &= system.has_volumes;
                 other.most_on_a_node = None;
+                other.sets.extend(system.sets);
                 other.objects.extend(system.objects);
                 continue;
             }

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a failing test panics, also in its helpers")]
 
 use quorate::input::{Content, Input};
-use quorate::{Checker, Config, Drains, Loss};
+use quorate::{Checker, Config, Drains, Loss, Outcome, Report};
 use serde_json::{Value, json};
 
 fn pod(name: &str, node: &str, owner: &str, is_ready: bool) -> Value {
@@ -34,11 +34,15 @@ fn zookeeper() -> Value {
 }
 
 fn drains(items: &[Value]) -> Drains {
+    check(items).1
+}
+
+fn check(items: &[Value]) -> (Report, Drains) {
     let text = json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string().into_bytes();
     let input = Input { name: "dump.json".to_owned(), content: Content::Text(text), folder: None };
     let (report, drains) = Checker::mapping(&Config::default()).unwrap().check_cluster(input, None);
     assert!(report.problems.is_empty(), "{:?}", report.problems);
-    drains
+    (report, drains)
 }
 
 /// Returns whether each node can be drained.
@@ -97,4 +101,89 @@ fn a_dump_without_budgets_leaves_the_answer_open() {
     let found = drains(&[pod("zk-0", "n1", "StatefulSet", true)]);
     assert_eq!(answers(&found), [("n1", None)]);
     assert_eq!(found.not_read[0].resource, "poddisruptionbudgets");
+}
+
+/// Returns a ZooKeeper with a member on each of these nodes, and a budget for other pods.
+fn placed(nodes: &[&str]) -> Vec<Value> {
+    let mut set = zookeeper();
+    set["spec"]["replicas"] = nodes.len().into();
+    let pods = nodes.iter().enumerate().map(|(number, node)| pod(&format!("zk-{number}"), node, "StatefulSet", true));
+    [set].into_iter().chain(pods).chain([budget("b", "b", [1, 1, 1])]).collect()
+}
+
+/// Returns the losses of a drain of the first node.
+fn losses(items: &[Value]) -> Vec<Loss> {
+    drains(items).nodes[0].costs.iter().map(|cost| cost.what).collect()
+}
+
+#[test]
+fn each_group_needs_its_own_majority() {
+    let mut items = placed(&["n1", "n1", "n2", "n3", "n4"]);
+    assert_eq!(losses(&items), []);
+    items[0]["spec"]["template"]["spec"]["containers"][0] =
+        json!({ "name": "c", "image": "cockroachdb/cockroach", "args": ["start", "--join=a,b"] });
+    assert_eq!(losses(&items), [Loss::Majority]);
+}
+
+#[test]
+fn a_member_that_is_being_deleted_does_not_count() {
+    let mut items = placed(&["n1", "n2", "n3"]);
+    items[3]["metadata"]["deletionTimestamp"] = "2026-12-01T00:00:00Z".into();
+    assert_eq!(losses(&items), [Loss::Majority]);
+    let replaced = &check(&items).0.systems[0].disruptions[2];
+    assert_eq!(
+        (replaced.outcome, &*replaced.reason),
+        (Outcome::Unknown, "today 2 of 3 members are ready, and 2 must run")
+    );
+}
+
+#[test]
+fn a_drain_of_all_members_without_volumes_costs_the_data() {
+    assert_eq!(losses(&placed(&["n1", "n1", "n1"])), [Loss::Majority, Loss::Data]);
+}
+
+#[test]
+fn the_pods_of_strimzi_are_members() {
+    let pods = [("k-0", "n1"), ("k-1", "n1"), ("k-2", "n2")].map(|(name, node)| {
+        let mut pod = pod(name, node, "StrimziPodSet", true);
+        pod["metadata"]["ownerReferences"][0]["name"] = "k-pool".into();
+        pod
+    });
+    let mut items = [&pods[..], &[budget("b", "b", [1, 1, 1])]].concat();
+    assert_eq!(drains(&items).not_read[0].resource, "kafkas.kafka.strimzi.io");
+    for (kind, name, spec) in [
+        ("Kafka", "k", json!({ "kafka": {} })),
+        ("KafkaNodePool", "pool", json!({ "replicas": 3, "roles": ["controller"] })),
+    ] {
+        let metadata = json!({ "name": name, "namespace": "a", "labels": { "strimzi.io/cluster": "k" } });
+        items.push(
+            json!({ "apiVersion": "kafka.strimzi.io/v1beta2", "kind": kind, "metadata": metadata, "spec": spec }),
+        );
+    }
+    assert_eq!(losses(&items), [Loss::Majority]);
+}
+
+#[test]
+fn only_a_primary_with_a_replica_can_switch_over() {
+    let mut primary = pod("pg-1", "n1", "Cluster", true);
+    primary["metadata"]["labels"]["cnpg.io/instanceRole"] = "primary".into();
+    let items = [primary, budget("pg", "pg", [0, 1, 1]), pod("pg-2", "n2", "Cluster", true)];
+    assert_eq!(drains(&items[..2]).nodes[0].can_be_drained, Some(false));
+    assert_eq!(drains(&items).nodes[0].can_be_drained, None);
+}
+
+#[test]
+fn nodes_tell_their_zones_and_whether_they_answer() {
+    let mut items = placed(&["n1", "n1", "n2"]);
+    for (name, zone, ready) in [("n1", "a", "True"), ("n2", "b", "Unknown")] {
+        items.push(json!({ "apiVersion": "v1", "kind": "Node", "metadata": { "name": name, "labels": { "topology.kubernetes.io/zone": zone } },
+            "status": { "conditions": [{ "type": "Ready", "status": ready }] } }));
+    }
+    let (report, mut found) = check(&items);
+    assert_eq!(answers(&found), [("n1", Some(true)), ("n2", None)]);
+    let rows = &report.systems[0].disruptions;
+    assert!(rows[0].reason.ends_with("today zk-0 and zk-1 share n1, and the others are too few"), "{rows:?}");
+    assert!(rows[1].reason.contains("zone, a, has 2 of 3 members"), "{rows:?}");
+    found.only("n1").unwrap();
+    assert_eq!(found.all_nodes_in_turn, None, "it is about all nodes");
 }

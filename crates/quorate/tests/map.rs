@@ -100,14 +100,36 @@ fn a_system_with_a_field_that_kubernetes_refuses_survives_nothing() {
 
 #[test]
 fn a_volume_elsewhere_keeps_no_data() {
-    let replaced = |path: &str| {
+    let restarted = |path: &str| {
         let claim = "volumeClaimTemplates: [{ metadata: { name: data }, spec: {} }], replicas: 5,";
         let image = format!("image: \"zookeeper:3.9\", volumeMounts: [{{ name: data, mountPath: {path} }}]");
         let text = five("zookeeper:3.9", "").replace("replicas: 5,", claim).replace("image: \"zookeeper:3.9\"", &image);
-        map(&text).into_iter().find(|it| it.disruption == Disruption::PodReplaced).unwrap().outcome
+        map(&text).into_iter().find(|it| it.disruption == Disruption::FullRestart).unwrap().outcome
     };
-    assert_eq!(replaced("/data"), Outcome::Survives);
-    assert_eq!(replaced("/backup"), Outcome::Unknown);
+    assert_eq!(restarted("/data"), Outcome::Survives);
+    assert_eq!(restarted("/backup"), Outcome::Fails);
+}
+
+#[test]
+fn members_without_volumes_copy_their_data_unless_all_restart() {
+    let map = map(&five("zookeeper:3.9", ""));
+    assert_eq!((map[2].outcome, map[5].outcome), (Outcome::Survives, Outcome::Fails), "{map:#?}");
+}
+
+#[test]
+fn nothing_keeps_the_members_of_different_sets_apart() {
+    let set = |name| {
+        format!(
+            "{{ apiVersion: apps/v1, kind: StatefulSet, metadata: {{ name: {name} }}, spec: {{ serviceName: zk, \
+             selector: {{ matchLabels: {{ app: {name} }} }}, template: {{ metadata: {{ labels: {{ app: {name} }} }}, \
+             spec: {{ containers: [{{ name: zk, image: zookeeper }}] }} }} }} }}"
+        )
+    };
+    let map = map(&["a", "b", "c"].map(set).join("\n---\n"));
+    assert!(
+        [&map[0], &map[4]].iter().all(|it| it.outcome == Outcome::Unknown && it.reason.contains("StatefulSets")),
+        "{map:#?}"
+    );
 }
 
 #[test]
