@@ -200,7 +200,7 @@ annotations:
       options:
       - namespace
       - cluster
-  kubewarden/resources: StatefulSet, Pod
+  kubewarden/resources: StatefulSet, Deployment, Pod
   kubewarden/rules: |
     - apiGroups:
       - apps
@@ -208,6 +208,7 @@ annotations:
       - v1
       resources:
       - statefulsets
+      - deployments
       operations:
       - CREATE
       - UPDATE

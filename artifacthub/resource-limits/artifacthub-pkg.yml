@@ -367,7 +367,7 @@ annotations:
       options:
       - namespace
       - cluster
-  kubewarden/resources: Pod, Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController, Job, CronJob, PodTemplate
+  kubewarden/resources: Pod, PodTemplate, ReplicationController, DaemonSet, Deployment, ReplicaSet, StatefulSet, CronJob, Job
   kubewarden/rules: |
     - apiGroups:
       - ""

@@ -168,7 +168,8 @@ fn directory(data: &Data) -> Result<String, String> {
         (Some(path), None, None) if path.starts_with('/') => format!("Place::Path({path:?})"),
         (None, Some(name), None) => format!("Place::Set(Setting::Flag({name:?}))"),
         (None, None, Some(name)) => format!("Place::Set(Setting::Env({name:?}))"),
-        _ => return Err("a data directory needs one of path (an absolute one), flag and env".to_owned()),
+        (None, None, None) if let Some(name) = &data.key => format!("Place::Set(Setting::Key({name:?}))"),
+        _ => return Err("a data directory needs one of path (an absolute one), flag, env and key".to_owned()),
     };
     Ok(format!("Directory {{ place: {place}, image: {:?}, is_divided: {} }}", data.image, data.own))
 }

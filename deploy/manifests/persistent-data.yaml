@@ -49,6 +49,7 @@ spec:
     - UPDATE
     resources:
     - statefulsets
+    - deployments
   - apiGroups:
     - ""
     apiVersions:

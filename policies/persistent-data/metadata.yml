@@ -10,7 +10,7 @@ hostCapabilities: [kubernetes/get_resource, kubernetes/list_resources_all, kuber
 rules:
 - apiGroups: [apps]
   apiVersions: [v1]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   operations: [CREATE, UPDATE]
 - apiGroups: [""]
   apiVersions: [v1]
@@ -18,7 +18,7 @@ rules:
   operations: [CREATE, UPDATE]
 mutating: false
 annotations:
-  io.artifacthub.resources: StatefulSet, Pod
+  io.artifacthub.resources: StatefulSet, Deployment, Pod
 # The generated part ends here.
   io.kubewarden.policy.severity: high
   io.kubewarden.policy.category: Reliability

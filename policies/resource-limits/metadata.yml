@@ -23,7 +23,7 @@ rules:
   operations: [UPDATE]
 mutating: true
 annotations:
-  io.artifacthub.resources: Pod, Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController, Job, CronJob, PodTemplate
+  io.artifacthub.resources: Pod, PodTemplate, ReplicationController, DaemonSet, Deployment, ReplicaSet, StatefulSet, CronJob, Job
 # The generated part ends here.
   io.kubewarden.policy.severity: medium
   io.kubewarden.policy.category: Reliability

@@ -54,7 +54,7 @@ spec:
           - topologyKey: kubernetes.io/hostname
             labelSelector:
               matchLabels: { app.kubernetes.io/name: rabbitmq }
-      securityContext: { runAsNonRoot: true, runAsUser: 999, fsGroup: 999 }
+      securityContext: { runAsNonRoot: true, runAsUser: 999, fsGroup: 999, fsGroupChangePolicy: OnRootMismatch }
       containers:
       - name: rabbitmq
         image: rabbitmq:4.1

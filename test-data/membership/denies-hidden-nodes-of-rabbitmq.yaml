@@ -14,9 +14,11 @@ spec:
   template:
     metadata: { labels: { app: rabbitmq } }
     spec:
+      volumes: [{ name: config, configMap: { name: rabbitmq } }]
       containers:
       - name: rabbitmq
         image: "rabbitmq:4.1"
+        volumeMounts: [{ name: config, mountPath: /etc/rabbitmq }]
         ports: [{ name: amqp, containerPort: 5672 }]
         env:
         - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

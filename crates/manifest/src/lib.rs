@@ -141,6 +141,12 @@ fn read(name: &str, text: &[u8], is_strict: bool, mut visit: impl FnMut(Document
         }
     };
     let source = Arc::new(Source::new(name, Arc::from(read.text)));
+    if !source.text().contains('\n')
+        && let Some(at) = source.text().find("\r---")
+    {
+        let message = "the lines end with carriage returns, so kubectl reads only the first document: save the file with line feeds";
+        return vec![Problem::at(&source, at, message)];
+    }
     let mut reader = Reader {
         budget: Budget::new(text.len()),
         broken: read.broken,

@@ -255,3 +255,9 @@ fn type_meta_wants_both_as_text() {
         assert_eq!(parse("t", text.as_bytes()).documents[0].type_meta(), expected, "{text:?}");
     }
 }
+
+#[test]
+fn carriage_returns_separate_no_documents() {
+    let problems = manifest::parse("a.yaml", b"a: 1\r---\rb: 2\r").problems;
+    assert!(problems[0].message.ends_with("save the file with line feeds"), "{problems:?}");
+}

@@ -69,6 +69,26 @@ pub(crate) fn files(container: &Value, pod: &Value, namespace: &Namespace<'_>) -
     files.map(|Entry { map, key, value, .. }| ConfigFile { map, key, text: value }).collect()
 }
 
+/// Returns the variables that a container has by `envFrom`, by name. The first of a name counts.
+///
+/// A source replaces the values of those before it. So the list ends at the last source that cannot be read, such as a Secret.
+pub(crate) fn variables(container: &Value, namespace: &Namespace<'_>) -> Vec<(String, ConfigFile)> {
+    let mut variables = Vec::new();
+    for from in list(container, "envFrom").iter().rev().take(MOST) {
+        let Some(name) = from["configMapRef"]["name"].as_str() else { break };
+        let Some(map) = namespace.config_map(name) else { break };
+        for (key, value) in map["data"].as_object().into_iter().flatten() {
+            let entry = ConfigFile {
+                map: name.to_owned(),
+                key: key.clone(),
+                text: value.as_str().unwrap_or_default().to_owned(),
+            };
+            variables.push(([text(from, "prefix"), key].concat(), entry));
+        }
+    }
+    variables
+}
+
 /// A value that a container has from a `ConfigMap`.
 struct Entry {
     map: String,

@@ -326,6 +326,11 @@ impl Review<'_> {
         configuration::files(container, pod, self.namespace)
     }
 
+    /// Returns the variables that a container has by `envFrom`, by name, as far as they are known. The first of a name counts.
+    pub fn config_variables(&self, container: &Value) -> Vec<(String, ConfigFile)> {
+        configuration::variables(container, self.namespace)
+    }
+
     /// Returns the ensembles of the namespace that have several `StatefulSets`.
     ///
     /// # Errors

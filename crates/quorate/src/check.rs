@@ -22,7 +22,7 @@ use crate::load::{Loaded, Object, load, only_note, whole};
 use crate::merge::{join, merge};
 use crate::nodes::Drains;
 use crate::old_objects::OldObjects;
-use crate::releases::{self, Releases, USED};
+use crate::releases::{Releases, USED, configured};
 use crate::render::charts::{ChartName, Charts};
 use crate::render::{Renderer, kustomize};
 use crate::scope::Scope;
@@ -181,7 +181,7 @@ impl Checker {
             for finding in &mut report.diagnostics {
                 let input = finding.place.input;
                 let environment =
-                    contents[input].first().and_then(|(object, value)| releases::environment(object, value));
+                    contents[input].first().and_then(|(object, value)| configured::environment(object, value));
                 finding.variant = variant::name(&inputs[input].name, environment).into();
             }
         };

@@ -1021,7 +1021,9 @@ fn a_finding_of_one_overlay_hides_none_of_another() {
 #[test]
 fn an_unreadable_input_leaves_the_baseline_alone() {
     let folder = folder(&[("zk.yaml", b"kind: ["), ("old.json", b"as before")]);
-    assert_eq!(quorate(folder.path(), &["check", "--write-baseline", "old.json", "zk.yaml"]).0, 2);
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    command.args(["check", "--write-baseline", "old.json", "zk.yaml"]).current_dir(folder.path());
+    assert_eq!(command.output().unwrap().status.code(), Some(2));
     assert_eq!(fs::read(folder.path().join("old.json")).unwrap(), b"as before");
 }
 

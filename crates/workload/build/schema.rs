@@ -224,6 +224,7 @@ pub(crate) struct Data {
     pub(crate) path: Option<String>,
     pub(crate) flag: Option<String>,
     pub(crate) env: Option<String>,
+    pub(crate) key: Option<String>,
     /// The image that keeps it there, unless a setting says otherwise.
     pub(crate) image: Option<String>,
     /// Each member makes a folder of its own there.

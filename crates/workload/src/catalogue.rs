@@ -177,14 +177,30 @@ impl Storage {
         })
     }
 
+    /// Returns the key of a configuration file that names the directory of the data, if there is one.
+    pub fn key(&self) -> Option<&'static str> {
+        self.directories.iter().find_map(|directory| match directory.place {
+            Place::Set(Setting::Key(name)) => Some(name),
+            _ => None,
+        })
+    }
+
     /// Returns the directories in which a container keeps its data: those that it sets, otherwise the usual ones. Returns `None` if it
     /// sets one, but the value is not known here, is no absolute path, or is the memory.
     pub fn directories(&self, container: &ContainerFacts<'_>) -> Option<Vec<DataDirectory>> {
         let (mut set, mut usual) = (Vec::new(), Vec::new());
         for Directory { place, image, is_divided } in self.directories {
             let is_divided = *is_divided;
+            let is_meant = |image: &str| match image.strip_prefix("library/") {
+                Some(name) => is_official(name, container.image),
+                None => is_repository(image, repository(container.image)),
+            };
+            // The variable of a single image counts only without the usual ones, as Kafka's `log.dir` does.
+            if image.is_some_and(|image| !set.is_empty() || !is_meant(image)) {
+                continue;
+            }
             match place {
-                Place::Path(path) if image.is_none_or(|image| is_repository(image, repository(container.image))) => {
+                Place::Path(path) => {
                     let (path, is_of_image) = ((*path).to_owned(), image.is_some());
                     usual.push(DataDirectory { path, is_set: false, is_of_image, is_divided });
                 }
@@ -199,8 +215,7 @@ impl Storage {
                         return None;
                     }
                 }
-                // Another image uses it, or the container does not.
-                Place::Path(_) | Place::Set(_) => {}
+                Place::Set(_) => {}
             }
         }
         Some(if set.is_empty() { usual } else { set })
@@ -566,6 +581,12 @@ pub fn repository(image: &str) -> &str {
         Some((first, path)) if is_registry(first) => path,
         _ => name,
     }
+}
+
+/// Returns whether `image` is the official one of this name. An image of the same name in another registry can have other content.
+pub fn is_official(name: &str, image: &str) -> bool {
+    let image = image.trim_start_matches("docker.io/").trim_start_matches("library/");
+    image.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/'))
 }
 
 /// Returns whether the tag of `image` names a version before `version`. A tag without a number, such as `latest`, does not.

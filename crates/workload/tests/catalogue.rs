@@ -527,8 +527,9 @@ fn render_system(page: &mut String, data: &schema::Catalogue, row: &schema::Syst
         line(format!("Fail while a new member copies data: port checks, `{commands}` {}", cite(&copying.source)));
     }
     for data in &row.data {
-        let place = [&data.path, &data.flag, &data.env].into_iter().flatten().next().unwrap();
-        line(format!("Data: `{place}` {}", cite(&data.source)));
+        let place = [&data.path, &data.flag, &data.env, &data.key].into_iter().flatten().next().unwrap();
+        let image = data.image.as_ref().map(|image| format!(" of `{image}`")).unwrap_or_default();
+        line(format!("Data{image}: `{place}` {}", cite(&data.source)));
     }
     if let Some(reason) = &row.no_data {
         line(format!("No data that must survive: {reason}"));

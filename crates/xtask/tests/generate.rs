@@ -66,6 +66,19 @@ fn the_generated_files_here_are_up_to_date() {
 }
 
 #[test]
+fn the_rules_of_a_policy_follow_from_its_targets() {
+    let marks = "# `make generate` writes this part from `TARGETS` and `MUTATES`.\n# The generated part ends here.\n";
+    let folder =
+        workspace(README, "Members are odd.", &[marks, METADATA.split_once("StatefulSet\n").unwrap().1].concat());
+    assert_eq!(generate(folder.path(), &[]).2, "");
+    let written = fs::read_to_string(folder.path().join("policies/odd-replicas/metadata.yml")).unwrap();
+    for part in ["resources: [statefulsets/scale]\n  operations: [UPDATE]", "apiVersions: [v1, v2]", "mutating: true"] {
+        assert!(written.contains(part), "{written}");
+    }
+    assert_eq!(generate(folder.path(), &["--check"]).0, Some(0), "one run writes all that follows from them");
+}
+
+#[test]
 fn files_that_are_up_to_date_are_left_alone() {
     let folder = workspace(README, "Members are odd.", METADATA);
     let (code, said, told) = generate(folder.path(), &[]);
@@ -76,7 +89,7 @@ fn files_that_are_up_to_date_are_left_alone() {
         "# Project\n\n<!-- policies:begin -->\n| policy | requirement | checked objects |\n|---|---|---|\n\
          | [`odd-replicas`](policies/odd-replicas/README.md) | Members are odd | StatefulSet |\n<!-- policies:end -->\n\nMore.\n"
     );
-    let same = (Some(0), "16 files are up to date\n".to_owned(), String::new());
+    let same = (Some(0), "17 files are up to date\n".to_owned(), String::new());
     assert_eq!(generate(folder.path(), &[]), same);
     assert_eq!(generate(folder.path(), &["--check"]), same);
 }

@@ -386,6 +386,7 @@ persistent-data:
     - UPDATE
     resources:
     - statefulsets
+    - deployments
   - apiGroups:
     - ""
     apiVersions:

@@ -5,7 +5,8 @@ use workload::container::{Container, Port, expand};
 use workload::{FieldError, Node, configuration};
 
 use crate::View;
-use crate::member::{BUDGET, has_branches};
+use crate::member::BUDGET;
+use crate::script::has_branches;
 
 /// The flags that switch the election on and off.
 ///

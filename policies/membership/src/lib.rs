@@ -4,7 +4,10 @@ mod findings;
 mod leader;
 mod list;
 mod member;
+mod script;
 mod service;
+
+use std::cell::OnceCell;
 
 use policy::cluster::{PODS, STATEFUL_SETS};
 use policy::{
@@ -15,6 +18,7 @@ use workload::controller::Controller;
 use workload::member::Members;
 use workload::{FieldError, Node};
 
+use crate::list::List;
 use crate::member::Member;
 
 policy::export!(Membership);
@@ -57,6 +61,8 @@ struct Ensemble<'a> {
     set: Members,
     /// The containers that vote, if the catalogue knows their system.
     members: Vec<Member<'a>>,
+    /// Several rules read them.
+    lists: OnceCell<Result<Vec<List<'a>>, FieldError>>,
 }
 
 impl Rules for Membership {
@@ -87,7 +93,7 @@ impl<'a> Ensemble<'a> {
         if !quorum.votes() || set.replicas < 2 {
             return Ok(None);
         }
-        Ok(Some(Self { review, quorum, set, members: Member::all(review, pod)? }))
+        Ok(Some(Self { review, quorum, set, members: Member::all(review, pod)?, lists: OnceCell::new() }))
     }
 }
 

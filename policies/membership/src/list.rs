@@ -6,16 +6,24 @@ use policy::ensemble::host;
 use workload::FieldError;
 
 use crate::Ensemble;
-use crate::member::{Member, Shared};
+use crate::member::Shared;
 
 /// A list that must name all members.
-pub(crate) struct List<'v, 'a> {
-    pub(crate) member: &'v Member<'a>,
+pub(crate) struct List<'a> {
+    /// The position of the container among those that vote.
+    pub(crate) member: usize,
+    /// The entries about this `StatefulSet`, with their ordinals.
+    pub(crate) entries: Vec<(i64, String)>,
     pub(crate) setting: Shared<'a>,
     /// The ordinals of the members of this `StatefulSet` that it names, also of some that do not exist.
     pub(crate) ordinals: BTreeSet<i64>,
     /// A name or number that two members have in the list.
     pub(crate) repeated: Option<String>,
+}
+
+/// Returns the name or the number in an entry, such as `server.1` or the `1` of `1@kafka-0.kafka:9093`.
+pub(crate) fn key(entry: &str) -> Option<&str> {
+    Some(entry.split_once(['=', '@'])?.0)
 }
 
 impl Ensemble<'_> {
@@ -32,15 +40,21 @@ impl Ensemble<'_> {
 
 impl<'a> Ensemble<'a> {
     /// Returns the lists that name members of this `StatefulSet` and must name all of them.
-    pub(crate) fn lists(&self) -> Result<Vec<List<'_, 'a>>, FieldError> {
+    pub(crate) fn lists(&self) -> Result<&[List<'a>], FieldError> {
+        self.lists.get_or_init(|| self.read_lists()).as_deref().map_err(Clone::clone)
+    }
+
+    fn read_lists(&self) -> Result<Vec<List<'a>>, FieldError> {
         let mut lists = Vec::new();
-        for member in &self.members {
+        for (position, member) in self.members.iter().enumerate() {
             for setting in member.system.joining().lists {
                 let Some(setting) = member.shared(setting)? else { continue };
                 let (mut ordinals, mut keys, mut repeated) = (BTreeSet::new(), BTreeSet::new(), None);
+                let mut entries = Vec::new();
                 for entry in setting.value.split(|c: char| c.is_ascii_whitespace() || matches!(c, ',' | ';')) {
                     let Some(ordinal) = self.ordinal(host(entry)) else { continue };
-                    let key = entry.split(['=', '@']).next().filter(|key| key.len() < entry.len());
+                    entries.push((ordinal, entry.to_owned()));
+                    let key = key(entry);
                     // etcd accepts several addresses of one member.
                     let is_new = ordinals.insert(ordinal);
                     if is_new && key.is_some_and(|key| !keys.insert(key)) {
@@ -48,7 +62,7 @@ impl<'a> Ensemble<'a> {
                     }
                 }
                 if !ordinals.is_empty() {
-                    lists.push(List { member, setting, ordinals, repeated });
+                    lists.push(List { member: position, entries, setting, ordinals, repeated });
                 }
             }
         }

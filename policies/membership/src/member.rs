@@ -5,13 +5,13 @@ use policy::{ConfigFile, Finding, ObjectRef, Problem, Review, Words};
 use serde_json::Value;
 use workload::catalogue::{ContainerFacts, Model, Setting, System};
 use workload::container::{Container, EnvVar, Role, containers, expand};
+use workload::member::POD_INDEX;
 use workload::{FieldError, Node, Path, configuration};
+
+use crate::script::{has_branches, has_prepared_files, may_change_files, runs_script};
 
 /// The bytes that expanded texts of one container may have together: see [`expand`].
 pub(crate) const BUDGET: usize = 1 << 20;
-
-/// Programs that run a script.
-const SHELLS: [&str; 5] = ["sh", "bash", "ash", "dash", "zsh"];
 
 /// A container that votes.
 pub(crate) struct Member<'a> {
@@ -23,6 +23,8 @@ pub(crate) struct Member<'a> {
     is_prepared: bool,
     /// Its configuration in `ConfigMaps`, if no script changes it.
     files: Vec<ConfigFile>,
+    /// Its variables by `envFrom`.
+    inherited: Vec<(String, ConfigFile)>,
 }
 
 /// A value that all members share.
@@ -31,6 +33,12 @@ pub(crate) struct Shared<'a> {
     pub(crate) name: &'static str,
     pub(crate) value: String,
     place: Place<'a>,
+}
+
+/// A value that differs between the pods.
+pub(crate) enum OfPod {
+    Name,
+    Ordinal,
 }
 
 /// The place of a value.
@@ -63,7 +71,7 @@ impl<'a> Member<'a> {
         let is_prepared = runs_script(&container)? || has_prepared_files(pod)?;
         let has_keys = system.membership.iter().any(|setting| matches!(setting, Setting::Key(_)));
         let files = if has_keys && !may_change_files(pod)? { review.config_files(value, spec) } else { Vec::new() };
-        Ok(Some(Self { container, system, variables, is_prepared, files }))
+        Ok(Some(Self { container, system, variables, is_prepared, files, inherited: review.config_variables(value) }))
     }
 
     /// Returns the texts of the container that can name other members.
@@ -72,7 +80,7 @@ impl<'a> Member<'a> {
         let words = [self.container.command()?, self.container.args()?].concat();
         let words = words.into_iter().map(|word| expand(word, &self.variables, &mut budget).into_owned());
         let values = self.variables.iter().filter_map(|variable| variable.value.as_deref().map(str::to_owned));
-        Ok(words.chain(values).collect())
+        Ok(words.chain(values).chain(self.inherited.iter().map(|(_, entry)| entry.text.clone())).collect())
     }
 
     /// Returns the value of a setting, if the manifest shows that all members have the same one.
@@ -80,8 +88,16 @@ impl<'a> Member<'a> {
         let (name, value, place) = match *setting {
             Setting::Env(name) => {
                 let variable = self.variables.iter().rfind(|variable| variable.name == name);
-                let Some(variable) = variable.filter(|_| !self.is_prepared) else { return Ok(None) };
-                (name, variable.value.as_deref().map(str::to_owned), Place::Field(variable.node.get("value")?))
+                match (variable, self.inherited.iter().find(|(own, _)| own == name)) {
+                    (None, None) => return Ok(None),
+                    _ if self.may_change(name)? => return Ok(None),
+                    (Some(variable), _) => {
+                        (name, variable.value.as_deref().map(str::to_owned), Place::Field(variable.node.get("value")?))
+                    }
+                    (_, Some((_, entry))) => {
+                        (name, Some(entry.text.clone()), Place::File(entry.map.clone(), entry.key.clone()))
+                    }
+                }
             }
             Setting::Flag(name) => match self.flag(name)? {
                 Some((value, field)) => (name, Some(value), Place::Field(field)),
@@ -100,6 +116,31 @@ impl<'a> Member<'a> {
         // Templates and scripts replace the others.
         let is_known = |value: &String| !value.is_empty() && !value.contains(['$', '`', '{', '<']);
         Ok(value.filter(is_known).map(|value| Shared { name, value, place }))
+    }
+
+    /// Returns whether a script may give the variable another value.
+    fn may_change(&self, name: &str) -> Result<bool, FieldError> {
+        let sets = |word: &&str| word.contains(name) && word.contains("export ");
+        Ok(self.is_prepared || self.container.command()?.iter().any(sets) || self.container.args()?.iter().any(sets))
+    }
+
+    /// Returns the name of a setting and its source, if Kubernetes takes its value from the pod.
+    pub(crate) fn of_pod(&self, setting: &Setting) -> Result<Option<(&'static str, OfPod)>, FieldError> {
+        let variable = |name: &str| self.variables.iter().rfind(|variable| variable.name == name);
+        let referred = |text: &str| variable(text.strip_prefix("$(")?.strip_suffix(')')?);
+        let (name, source) = match *setting {
+            Setting::Flag(name) => (name, self.flag(name)?.and_then(|(text, _)| referred(&text))),
+            Setting::Env(name) => {
+                (name, variable(name).and_then(|own| own.value.as_deref().map_or(Some(own), referred)))
+            }
+            Setting::Key(_) | Setting::Label(_) => return Ok(None),
+        };
+        let Some(source) = source else { return Ok(None) };
+        Ok(match source.node.text_at("valueFrom.fieldRef.fieldPath")? {
+            _ if self.may_change(name)? => None,
+            "metadata.name" => Some((name, OfPod::Name)),
+            field => field.contains(POD_INDEX).then_some((name, OfPod::Ordinal)),
+        })
     }
 
     /// Returns the first of these settings that has a known value.
@@ -123,7 +164,7 @@ impl<'a> Member<'a> {
             Setting::Flag(name) => self.flag(name)?.map(|(value, field)| (name, value, field)),
             Setting::Env(name) => {
                 let variable = self.variables.iter().rfind(|variable| variable.name == name);
-                let variable = variable.filter(|_| !self.is_prepared);
+                let variable = if variable.is_some() && self.may_change(name)? { None } else { variable };
                 let field = variable.map(|variable| variable.node.get("value")).transpose()?;
                 variable.and_then(|it| Some((name, it.value.as_deref()?.to_owned(), field?)))
             }
@@ -187,56 +228,4 @@ pub(crate) fn in_file(review: &Review<'_>, map: &str, key: &str, value: Value, w
         name: Some(map.to_owned()),
     };
     Finding::error(Path::fields("data").key(key), Problem::Invalid(value), words).at(Some(object))
-}
-
-/// Returns whether a script may change configuration files before the system reads them.
-fn may_change_files(pod: &Node<'_>) -> Result<bool, FieldError> {
-    const CHANGES: [&str; 7] = ["sed ", "envsubst", "cp ", "tee ", "cat ", "awk ", ">>"];
-    for (list, is_init) in [("initContainers", true), ("containers", false)] {
-        for container in pod.items_at(list)? {
-            let words = [container.strings_at("command")?, container.strings_at("args")?].concat();
-            let mounts = container.items_at("volumeMounts")?;
-            let is_unknown = if is_init {
-                !mounts.is_empty() && (words.is_empty() || words.iter().any(|word| word.strip_suffix(".sh").is_some()))
-            } else {
-                let paths = mounts.iter().map(|mount| mount.text_at("mountPath")).collect::<Result<Vec<_>, _>>()?;
-                words.first().is_some_and(|word| paths.iter().any(|path| !path.is_empty() && word.starts_with(path)))
-            };
-            if is_unknown || words.iter().any(|word| CHANGES.iter().any(|change| word.contains(change))) {
-                return Ok(true);
-            }
-        }
-    }
-    Ok(false)
-}
-
-/// Returns whether a script decides something, so that it may start each pod in another way.
-pub(crate) fn has_branches(script: &str) -> bool {
-    ["if ", "case ", "&&", "||"].iter().any(|branch| script.contains(branch))
-}
-
-/// Returns whether the container starts a script, which can overwrite variables.
-fn runs_script(container: &Container<'_>) -> Result<bool, FieldError> {
-    let mut mounts = Vec::new();
-    for mount in container.node.items_at("volumeMounts")? {
-        mounts.push(mount.text_at("mountPath")?);
-    }
-    let is_script = |program: &&str| {
-        let name = program.rsplit('/').next().unwrap_or_default();
-        SHELLS.contains(&name) || mounts.iter().any(|path| !path.is_empty() && program.starts_with(path))
-    };
-    Ok(container.command()?.first().is_some_and(is_script) || container.args()?.first().is_some_and(is_script))
-}
-
-/// Returns whether an init container may write files that differ between the members, such as `myid` of `ZooKeeper`.
-fn has_prepared_files(pod: &Node<'_>) -> Result<bool, FieldError> {
-    for container in pod.items_at("initContainers")? {
-        let words = [container.strings_at("command")?, container.strings_at("args")?].concat();
-        let is_plain = !words.is_empty()
-            && !words.iter().any(|word| word.contains(['$', '`']) || word.strip_suffix(".sh").is_some());
-        if !is_plain && !container.items_at("volumeMounts")?.is_empty() {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }

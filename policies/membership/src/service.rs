@@ -54,7 +54,7 @@ impl Ensemble<'_> {
     }
 
     /// Returns the Service of this name, if it can be looked up.
-    fn service(&self, name: &str) -> Option<Governing> {
+    pub(crate) fn service(&self, name: &str) -> Option<Governing> {
         // The API server checks names only after mutating policies, and clients put them into a path.
         if name.is_empty() || !is_name(name) {
             return None;
@@ -93,9 +93,17 @@ impl Governing {
         selector.is_some_and(|selector| !selector.is_empty() && selector.iter().all(has))
     }
 
+    /// Returns a label that it selects with another value than the pods have: the key, its value and theirs.
+    pub(crate) fn other_label<'a>(&'a self, labels: &'a Labels) -> Option<(&'a str, &'a str, &'a str)> {
+        let mut selector = self.object["spec"]["selector"].as_object()?.iter();
+        selector.find_map(|(key, value)| {
+            Some((key.as_str(), value.as_str()?, labels.value(key)?)).filter(|(_, wanted, own)| wanted != own)
+        })
+    }
+
     /// Returns whether members have names in DNS before they are ready.
     pub(crate) fn publishes_all(&self) -> bool {
-        self.object.pointer("/spec/publishNotReadyAddresses") == Some(&Value::Bool(true))
+        self.object["spec"]["publishNotReadyAddresses"] == true
     }
 
     /// Returns whether it has an address of its own instead of one for each member.

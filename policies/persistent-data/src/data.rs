@@ -2,9 +2,9 @@
 
 use policy::{Finding, Level, Problem, RuleError, Words};
 use serde::Serialize;
-use workload::catalogue::{ContainerFacts, DataDirectory, Model, System, recognise_set};
+use workload::catalogue::{ContainerFacts, DataDirectory, Model, System, is_official, recognise_set};
 use workload::container::{Container, containers};
-use workload::{FieldError, Node};
+use workload::{FieldError, Node, configuration};
 
 use crate::View;
 
@@ -87,6 +87,8 @@ impl<'a> View<'a> {
                 self.add_data(&container, &mut all)?;
             }
         }
+        // The other rules are about the volumes of several members.
+        all.retain(|data| !self.is_deployment() || data.place.is_temporary());
         Ok(all)
     }
 
@@ -106,10 +108,19 @@ impl<'a> View<'a> {
             Some(own)
                 if self.pod.items_at("spec.initContainers")?.is_empty() && is_as_built(container, mounts.len())? =>
             {
-                directories = vec![DataDirectory { is_set: true, ..own }];
-                variable = system.storage().variable();
+                // Nobody mounts a volume there, so the variable is the fix.
+                if own.path.starts_with("/tmp/") {
+                    directories.clear();
+                    variable = system.storage().variable();
+                }
+                directories.insert(0, DataDirectory { is_set: true, ..own });
             }
             _ => {}
+        }
+        if let Some(key) = system.storage().key().filter(|_| directories.iter().all(|it| !it.is_set))
+            && let Some(path) = self.configured(container, key)?
+        {
+            directories.insert(0, DataDirectory { path, is_set: true, is_of_image: false, is_divided: false });
         }
         let first = all.len();
         let mut add = |directory: &DataDirectory, volume, place, is_divided| {
@@ -152,6 +163,27 @@ impl<'a> View<'a> {
             });
         }
         Ok(())
+    }
+
+    /// Returns the directory that a file in a `ConfigMap` names by `key`, if nothing can replace it.
+    fn configured(&self, container: &Container<'a>, key: &str) -> Result<Option<String>, FieldError> {
+        let pod = self.pod.get("spec")?;
+        let Some((value, spec)) = container.node.value().zip(pod.value()) else { return Ok(None) };
+        let words = [container.command()?, container.args()?].concat();
+        let is_script =
+            |word: &&str| word.contains([' ', '$']) || word.ends_with("sh") && !word.ends_with("kafka-server-start.sh");
+        let may_change = words.iter().any(|word| is_script(word) || word.contains(key));
+        if may_change || !pod.items_at("initContainers")?.is_empty() || container.node.get("envFrom")?.is_present() {
+            return Ok(None);
+        }
+        let files = self.review.config_files(value, spec);
+        let mut found = files.iter().filter_map(|file| Some((file, configuration::value(&file.text, key)?)));
+        let (Some((file, path)), None) = (found.next(), found.next()) else { return Ok(None) };
+        // The start script of another image may change the file.
+        let is_read = words.iter().any(|word| word.ends_with(&file.key))
+            || ["nats", "zookeeper", "hashicorp/vault"].iter().any(|name| is_official(name, container.image));
+        let is_plain = path.starts_with('/') && !path.contains([',', '$', '<']);
+        Ok((is_read && is_plain).then(|| path.trim_end_matches('/').to_owned()))
     }
 
     /// Returns the mounts in which a container could keep data.
@@ -309,7 +341,7 @@ impl Names {
     pub(crate) fn reason(&self) -> String {
         let (data, volume) = (self.keeps_data(), &self.volume);
         if volume.is_empty() {
-            return format!("{data} in no volume, so it is deleted with the pod");
+            return format!("{data} in no persistent volume, so it is deleted with the pod");
         }
         let kind = if self.is_ephemeral { "ephemeral volume" } else { "emptyDir" };
         format!("{data} in the {kind} {volume}, which is deleted with the pod")

@@ -24,7 +24,7 @@ impl Policy for PersistentData {
     const NAME: &'static str = "persistent-data";
     const EXPLANATIONS: Explanations = policy::explanations!("persistent-data");
     const NEW_ERRORS_WARN: bool = true;
-    const TARGETS: &'static [Target] = &[Target::STATEFUL_SETS, Target::PODS];
+    const TARGETS: &'static [Target] = &[Target::STATEFUL_SETS, Target::DEPLOYMENTS, Target::PODS];
     const SETTINGS: &'static [Setting] = &[];
 
     fn declarations() -> Vec<Declaration> {
@@ -36,7 +36,7 @@ impl Policy for PersistentData {
     }
 }
 
-/// A `StatefulSet` whose members vote, or a database. Or a static pod of them.
+/// A `StatefulSet` whose members vote, or a database. Or a static pod of them, or a database as a Deployment with one pod.
 pub struct View<'a> {
     review: &'a Review<'a>,
     /// The pod, or the template of the pods.
@@ -47,6 +47,12 @@ pub struct View<'a> {
     members: i32,
     /// Several rules read it.
     data: OnceCell<Result<Vec<Data<'a>>, FieldError>>,
+}
+
+impl View<'_> {
+    fn is_deployment(&self) -> bool {
+        self.review.kind() == Target::DEPLOYMENTS.kind
+    }
 }
 
 impl Rules for PersistentData {
@@ -60,6 +66,11 @@ impl Rules for PersistentData {
         let quorum = match (is_set, is_static) {
             (true, _) => Some(review.quorum(&review.object)?),
             (_, true) => review.quorum_of_pod(),
+            _ if review.kind() == Target::DEPLOYMENTS.kind
+                && review.object.int32_at("spec.replicas")?.unwrap_or(1) == 1 =>
+            {
+                review.quorum(&review.object).ok().filter(|quorum| quorum.is_known() && !quorum.votes())
+            }
             _ => None,
         };
         let Some(quorum) = quorum else { return Ok(None) };

@@ -91,14 +91,14 @@ fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> 
             continue;
         }
         let words = IncompleteList {
-            container: list.member.container.name.to_owned(),
+            container: ensemble.members[list.member].container.name.to_owned(),
             setting: list.setting.name,
             members: ensemble.set.replicas,
             listed,
             missing: missing.map(|ordinal| ensemble.pod(ordinal)),
-            repeated: list.repeated,
+            repeated: list.repeated.clone(),
         };
-        let finding = list.setting.finding(list.member, view.review, words);
+        let finding = list.setting.finding(&ensemble.members[list.member], view.review, words);
         findings.push(finding.measure(ensemble.set.replicas - listed));
     }
     Ok(())

@@ -5,11 +5,16 @@ mod hidden_members;
 mod incomplete_list;
 mod no_grace_period;
 mod no_leader_election;
+mod no_peer_discovery;
 mod own_cluster;
+mod service_selects_nothing;
 mod service_with_address;
+mod shared_address;
 mod shared_identity;
 mod surplus_in_list;
 mod two_members;
+mod wrong_identity;
+mod wrong_service;
 
 use policy::Rule;
 
@@ -20,11 +25,16 @@ pub(crate) const ALL: &[Rule<Membership>] = &[
     hidden_members::RULE,
     incomplete_list::RULE,
     shared_identity::RULE,
+    wrong_identity::RULE,
+    wrong_service::RULE,
+    service_selects_nothing::RULE,
+    shared_address::RULE,
     own_cluster::RULE,
     no_grace_period::RULE,
     two_members::RULE,
     bare_member::RULE,
     no_leader_election::RULE,
+    no_peer_discovery::RULE,
     surplus_in_list::RULE,
     service_with_address::RULE,
 ];

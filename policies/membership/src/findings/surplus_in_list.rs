@@ -46,12 +46,12 @@ fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> 
             list.ordinals.iter().copied().filter(|ordinal| !ensemble.has_member(*ordinal)).collect();
         let Some(first) = surplus.first() else { continue };
         let words = SurplusInList {
-            container: list.member.container.name.to_owned(),
+            container: ensemble.members[list.member].container.name.to_owned(),
             setting: list.setting.name,
             members: ensemble.set.replicas,
             surplus: ensemble.pod(*first),
         };
-        let finding = list.setting.finding(list.member, view.review, words).level(Level::Warning);
+        let finding = list.setting.finding(&ensemble.members[list.member], view.review, words).level(Level::Warning);
         findings.push(finding.measure(i64::try_from(surplus.len()).unwrap_or(i64::MAX)));
     }
     Ok(())

@@ -20,6 +20,8 @@ struct LosesOnlyCopy {
     names: Names,
     #[serde(skip)]
     why: String,
+    #[serde(skip)]
+    is_deployment: bool,
 }
 
 impl Words for LosesOnlyCopy {
@@ -32,6 +34,9 @@ impl Words for LosesOnlyCopy {
     }
 
     fn fix(&self) -> String {
+        if self.is_deployment {
+            return "back up the data, mount a PersistentVolumeClaim at its directory, and set spec.strategy.type to Recreate".to_owned();
+        }
         self.names.fix_with_backup()
     }
 }
@@ -39,10 +44,12 @@ impl Words for LosesOnlyCopy {
 fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for (data, loss) in view.losses()? {
         if loss == Loss::OnlyCopy {
-            // The name `ephemeral` says that the volume is deleted with the pod.
-            let level = if matches!(data.place, Place::Ephemeral(_)) { Level::Warning } else { Level::Error };
+            // The name `ephemeral` says that the volume is deleted with the pod. A database in a Deployment is often one for tests.
+            let is_deployment = view.is_deployment();
+            let level =
+                if is_deployment || matches!(data.place, Place::Ephemeral(_)) { Level::Warning } else { Level::Error };
             let why = data.failure("the next drain deletes all data, because there is no other copy");
-            findings.push(data.finding(level, LosesOnlyCopy { names: data.names(), why }));
+            findings.push(data.finding(level, LosesOnlyCopy { names: data.names(), why, is_deployment }));
         }
     }
     Ok(())

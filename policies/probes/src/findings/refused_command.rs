@@ -47,7 +47,14 @@ fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> 
         for kind in Kind::ALL {
             let Some(probe) = view.probe(container, kind) else { continue };
             if asks_ruok(probe)? && refuses_ruok(container)? {
-                let edit = Edit::append(Path::fields("env"), json!({ "name": ALLOWED, "value": "srvr,ruok" }));
+                let variables = container.container.env()?;
+                let edit = match variables.iter().enumerate().rfind(|(_, variable)| variable.name == ALLOWED) {
+                    Some((index, list)) => {
+                        let list = list.value.as_deref().filter(|list| !list.is_empty()).unwrap_or("srvr");
+                        Edit::set(Path::fields("env").index(index).field("value"), format!("{list},ruok"))
+                    }
+                    None => Edit::append(Path::fields("env"), json!({ "name": ALLOWED, "value": "srvr,ruok" })),
+                };
                 let words = RefusedCommand { probe: kind };
                 return Ok(Some(container.error(kind, kind.path("exec.command"), words, &[edit])));
             }
@@ -77,7 +84,11 @@ fn refuses_ruok(container: &ProbedContainer<'_>) -> Result<bool, FieldError> {
     {
         return Ok(false);
     }
-    if container.env()?.iter().any(|variable| variable.name == ALLOWED || OTHERS.contains(&variable.name)) {
+    if container.env()?.iter().any(|variable| {
+        variable.name == ALLOWED
+            && variable.value.as_deref().is_none_or(|list| list.contains("ruok") || list.contains(['*', '$']))
+            || OTHERS.contains(&variable.name)
+    }) {
         return Ok(false);
     }
     for mount in container.node.items_at("volumeMounts")? {

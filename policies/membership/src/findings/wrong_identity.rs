@@ -1,0 +1,67 @@
+//! The list of members has another name or number for a member than the member itself.
+
+use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use serde::Serialize;
+
+use crate::list::key;
+use crate::member::OfPod;
+use crate::{Membership, View};
+
+pub(crate) const RULE: Rule<Membership> = Rule {
+    code: "wrong-identity",
+    severity: Severity::Error,
+    disruptions: &[Disruption::Always],
+    page: include_str!("wrong_identity.md"),
+    check,
+};
+
+#[derive(Serialize)]
+struct WrongIdentity<'a> {
+    pod: &'a str,
+    identity: &'a str,
+    own: &'a str,
+    setting: &'a str,
+    listed: &'a str,
+}
+
+impl Words for WrongIdentity<'_> {
+    fn reason(&self) -> String {
+        let Self { pod, own, identity, setting, listed } = self;
+        format!("{pod} has {own} as its {identity}, but {setting} lists it as {listed}")
+    }
+
+    fn why(&self) -> String {
+        "a member that does not find itself in the list does not start".to_owned()
+    }
+
+    fn fix(&self) -> String {
+        let Self { pod, own, setting, .. } = self;
+        format!("list {pod} as {own} in {setting}, and the other members likewise")
+    }
+}
+
+fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+    let Some(ensemble) = &view.ensemble else { return Ok(()) };
+    for list in ensemble.lists()? {
+        let member = &ensemble.members[list.member];
+        for identity in member.system.joining().identities {
+            let Some((identity, source)) = member.of_pod(identity)? else { continue };
+            for (ordinal, entry) in list.entries.iter().filter(|(ordinal, _)| ensemble.has_member(*ordinal)) {
+                let Some(listed) = key(entry).map(|key| key.trim_start_matches("server.")) else { continue };
+                let pod = ensemble.pod(*ordinal);
+                let own = match source {
+                    // The start script of an image may take the number from the name.
+                    OfPod::Name if listed.parse::<i64>().is_ok() => continue,
+                    OfPod::Name => pod.clone(),
+                    OfPod::Ordinal => ordinal.to_string(),
+                };
+                if listed != own && list.repeated.is_none() {
+                    let words = WrongIdentity { pod: &pod, identity, own: &own, setting: list.setting.name, listed };
+                    findings.push(list.setting.finding(member, view.review, words));
+                    break;
+                }
+            }
+        }
+    }
+    Ok(())
+}

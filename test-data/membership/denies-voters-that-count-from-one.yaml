@@ -1,0 +1,23 @@
+# The pods count from 0, so the first one is no voter.
+expect: deny
+findings:
+- error wrong-identity /spec/template/spec/containers/0/env/2/value
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  serviceName: db
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector: { matchLabels: { app: db } }
+  template:
+    metadata: { labels: { app: db } }
+    spec:
+      containers:
+      - name: db
+        image: "apache/kafka:4.1.0"
+        env:
+        - { name: KAFKA_PROCESS_ROLES, value: "broker,controller" }
+        - { name: KAFKA_NODE_ID, valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } }
+        - { name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@db-0.db:9093,2@db-1.db:9093,3@db-2.db:9093" }
