@@ -187,6 +187,10 @@ pub fn similar_kind(api_version: &str, kind: &str) -> Option<&'static str> {
         return None;
     }
     let known = TABLES.served.iter().filter(|(_, resources)| resources.iter().any(|it| is_complete(&it.group)));
+    // Keyboards for East Asian scripts can write Latin letters in full width.
+    let narrow =
+        |letter: char| u32::from(letter).checked_sub(0xFEE0).and_then(char::from_u32).filter(char::is_ascii_alphabetic);
+    let kind: String = kind.chars().map(|letter| narrow(letter).unwrap_or(letter)).collect();
     let distance = |known: &str| osa_distance(&known.to_ascii_lowercase(), &kind.to_ascii_lowercase());
     known.map(|(known, _)| (distance(known), *known)).min().filter(|(distance, _)| *distance <= 1).map(|(_, it)| it)
 }
@@ -575,6 +579,11 @@ mod tests {
         assert_eq!(of("extensions", "v1beta1", "Deployment"), ["apps/v1"]);
         assert_eq!(of("autoscaling", "v1", "HorizontalPodAutoscaler"), ["autoscaling/v2", "autoscaling/v1"]);
         assert_eq!(of("policy", "v1beta1", "PodSecurityPolicy"), Vec::<String>::new());
+    }
+
+    #[test]
+    fn letters_in_full_width_misspell_a_kind() {
+        assert_eq!(similar_kind("v1", "Ｐｏｄ"), Some("Pod"));
     }
 
     #[test]

@@ -98,6 +98,11 @@ pub fn tolerance(members: i64) -> i64 {
     (members - 1).max(0) / 2
 }
 
+/// Returns "both members", or words such as "all 3 members".
+pub fn all_members(members: i64) -> String {
+    if members == 2 { "both members".to_owned() } else { format!("all {members} members") }
+}
+
 /// Returns the smallest number that is more than half of `members`.
 pub fn majority(members: i64) -> i64 {
     members / 2 + 1

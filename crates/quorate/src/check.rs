@@ -27,6 +27,7 @@ use crate::render::charts::{ChartName, Charts};
 use crate::render::{Renderer, kustomize};
 use crate::scope::Scope;
 use crate::systems::{self, Observer};
+use crate::zones::Zones;
 use crate::{survival, variant};
 
 /// The annotation `quorate.dev/exempt-POLICY` counts without further settings: it is reviewed together with the manifest.
@@ -43,8 +44,8 @@ pub struct Checker {
     pub(crate) old: OldObjects,
     /// Policies of others.
     pub(crate) foreign: Vec<Box<dyn Foreign>>,
-    /// Whether the systems get what they survive.
-    is_mapping: bool,
+    /// Present if the systems get what they survive.
+    mapping: Option<Zones>,
     /// The facts about the clusters in the configuration.
     facts: BTreeMap<String, Facts>,
     /// The number of inputs that were read.
@@ -80,7 +81,7 @@ impl Checker {
             charts: Some(config.charts()),
             old: OldObjects::default(),
             foreign: Vec::new(),
-            is_mapping: false,
+            mapping: None,
             facts: config.environments.clone(),
             done: Arc::default(),
         })
@@ -104,7 +105,7 @@ impl Checker {
             Ok((entry.name, (entry.configure)(&settings)?))
         };
         let policies = builtin::POLICIES.iter().map(configure).collect::<Result<_, _>>()?;
-        Ok(Self { policies, scope: Scope::All, is_mapping: true, ..Self::configured(config)? })
+        Ok(Self { policies, scope: Scope::All, mapping: Some(Zones::new()?), ..Self::configured(config)? })
     }
 
     /// Returns a checker that reports the findings about these workloads.
@@ -190,7 +191,7 @@ impl Checker {
         let judge = |all: &Vec<usize>| {
             let mut report = self.judge(all.iter().flat_map(|input| &contents[*input]));
             name_variants(&mut report);
-            if self.is_mapping {
+            if self.mapping.is_some() {
                 survival::add(&mut report, &refused);
             }
             if !self.facts.is_empty() {
@@ -292,6 +293,9 @@ impl Checker {
         let (systems, findings): (Vec<_>, Vec<_>) = applied.namespaces.par_iter().map(judge).unzip();
         let mut report =
             Report { systems: systems::join_namespaces(systems.into_iter().flatten().collect()), ..Report::default() };
+        if let Some(zones) = &self.mapping {
+            report.systems.iter_mut().for_each(|system| system.spans_zones = zones.separate(system, &applied));
+        }
         report.systems.extend(systems::custom_resources(&applied, &report.systems));
         report.notes.extend(applied.unreadable().chain(applied.duplicates()));
         join(findings.into_iter().flatten().collect(), &mut report);

@@ -163,7 +163,10 @@ fn without_findings(system: &System, disruption: Disruption) -> (Outcome, String
     let spare = members - system.needed().unwrap_or(members);
     let has_sets = system.sets.len() > 1;
     match (disruption, system.votes) {
-        (Disruption::ZoneFails, _) => unknown("the number of zones is not known"),
+        (Disruption::ZoneFails, _) if system.spans_zones => {
+            (Outcome::Survives, format!("a zone has at most {spare} of {members} members"))
+        }
+        (Disruption::ZoneFails, _) => unknown("the zones of its members are not known"),
         (Disruption::PodReplaced | Disruption::FullRestart, _) if system.has_volumes => {
             (Outcome::Survives, "each member has a volume of its own".to_owned())
         }

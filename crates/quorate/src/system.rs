@@ -38,6 +38,8 @@ pub struct System {
     pub(crate) chart: Option<String>,
     /// Whether each of its members has a volume that outlives its pod.
     pub(crate) has_volumes: bool,
+    /// Whether no zone can get more members than may fail. Only the map asks for it.
+    pub(crate) spans_zones: bool,
     /// Its StatefulSets, also those that an operator stands for.
     pub(crate) sets: Vec<ObjectRef>,
     /// The Services of its members, if these are in several namespaces.
@@ -87,6 +89,7 @@ impl System {
             is_source: true,
             chart: None,
             has_volumes: false,
+            spans_zones: false,
             sets: Vec::new(),
             services: BTreeSet::new(),
             most_on_a_node: None,

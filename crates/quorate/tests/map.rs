@@ -133,6 +133,16 @@ fn nothing_keeps_the_members_of_different_sets_apart() {
 }
 
 #[test]
+fn only_a_rule_about_zones_lets_a_system_survive_one() {
+    let sound = std::fs::read_to_string(paths()[0].join("kafka-sound.yaml")).unwrap();
+    assert_eq!(map(&sound)[1].outcome, Outcome::Unknown);
+    assert_eq!(
+        map(&sound.replace("kubernetes.io/hostname", "topology.kubernetes.io/zone"))[1].outcome,
+        Outcome::Survives
+    );
+}
+
+#[test]
 fn exemptions_do_not_change_the_map() {
     let set = std::fs::read_to_string(paths()[1].join("zookeeper.yaml")).unwrap();
     let exempt = set.replace("name: zk,", "name: zk, annotations: { quorate.dev/exempt-anti-affinity: a test },");

@@ -1,5 +1,6 @@
 //! The parts of the texts that several findings share.
 
+use policy::quorum::all_members;
 use policy::quorum::majority;
 use serde::Serialize;
 use workload::selector::{Operator, Requirement};
@@ -27,7 +28,7 @@ impl Loss {
     /// Returns the members that may fail at once: `2 of 3 members`.
     pub(crate) fn share(&self) -> String {
         if self.together == self.members {
-            format!("all {} members", self.members)
+            all_members(self.members)
         } else {
             format!("{} of {} members", self.together, self.members)
         }

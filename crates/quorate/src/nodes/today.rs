@@ -62,7 +62,9 @@ fn add_to(system: &mut System, ready: &[Placed<'_>]) {
             }
             _ => continue,
         };
-        if row.findings.is_empty() && (!is_safe || row.disruption == Disruption::ZoneFails) {
+        if row.findings.is_empty()
+            && (!is_safe || (row.disruption, row.outcome) == (Disruption::ZoneFails, Outcome::Unknown))
+        {
             (row.outcome, row.reason) = (Outcome::Unknown, format!("today {today}"));
         } else {
             row.reason = format!("{}; today {today}", row.reason);

@@ -318,6 +318,9 @@ impl<'a> Releases<'a> {
                 Given::Argument(argument) => arguments.push(argument.into()),
             }
         }
+        if crate::render::on_path("helm").is_none() {
+            return Err(helm::NO_HELM.to_owned().into());
+        }
         let text = helm::run_helm(&chart, &release.name, &arguments).map_err(|error| {
             let command = format!("helm template {} {shown} --values FILE | quorate check -", release.name);
             format!("`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`")

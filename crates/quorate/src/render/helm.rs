@@ -157,7 +157,7 @@ pub(crate) fn run_helm(chart: &Path, release: &str, more: &[OsString]) -> Result
     result
 }
 
-const NO_HELM: &str = "helm is not on the PATH; install it";
+pub(crate) const NO_HELM: &str = "helm is not on the PATH; install it";
 
 /// Renders the chart in a folder with its default values. Returns the text and the templates.
 pub(super) fn template(folder: &Path, charts: &Charts) -> Result<(Vec<u8>, Templates), NotRendered> {

@@ -1,5 +1,6 @@
 //! No rule keeps the members on different nodes.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Findings, Rule, RuleError, Severity};
 
 use crate::AntiAffinity;
@@ -18,7 +19,7 @@ fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> 
     for flaw in view.flaws()? {
         if let Cause::NoRule = flaw.cause {
             let members = view.placement.set.replicas;
-            findings.push(view.shared_node(flaw, format!("all {members} members may run on one node")));
+            findings.push(view.shared_node(flaw, all_members(members) + " may run on one node"));
         }
     }
     Ok(())

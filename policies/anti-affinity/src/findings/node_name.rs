@@ -1,5 +1,6 @@
 //! `nodeName` puts all members on one node.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Findings, Problem, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 use workload::edit::Edit;
@@ -25,7 +26,7 @@ struct NodeName {
 
 impl Words for NodeName {
     fn reason(&self) -> String {
-        format!("nodeName puts all {} members on the node {}, without the scheduler", self.loss.members, self.node)
+        format!("nodeName puts {} on the node {}, without the scheduler", all_members(self.loss.members), self.node)
     }
 
     fn why(&self) -> String {

@@ -1,5 +1,6 @@
 //! A node selector or an affinity binds all members to one zone.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 use workload::edit::Edit;
@@ -33,7 +34,7 @@ struct ZonePinned {
 impl Words for ZonePinned {
     fn reason(&self) -> String {
         let run = if self.is_certain { "run" } else { "may run" };
-        format!("all {} members {run} in one {}", self.loss.members, domain::name(&self.topology_key))
+        format!("{} {run} in one {}", all_members(self.loss.members), domain::name(&self.topology_key))
     }
 
     fn why(&self) -> String {

@@ -1,5 +1,6 @@
 //! All members have the same name or number.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 
@@ -24,7 +25,7 @@ struct SharedIdentity {
 impl Words for SharedIdentity {
     fn reason(&self) -> String {
         let Self { container, setting, value, members } = self;
-        format!("container \"{container}\" has the same {setting} in all {members} members: {value}")
+        format!("container \"{container}\" has the same {setting} in {}: {value}", all_members(*members))
     }
 
     fn why(&self) -> String {

@@ -1,5 +1,6 @@
 //! A scale to 0, which stops the system, deletes all its data.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 use workload::edit::Edit;
@@ -25,7 +26,7 @@ impl Words for ScaleDeletesData {
     }
 
     fn why(&self) -> String {
-        format!("if you stop the system by a scale to 0, the data of all {} members is lost", self.members)
+        format!("if you stop the system by a scale to 0, the data of {} is lost", all_members(self.members.into()))
     }
 
     fn fix(&self) -> String {

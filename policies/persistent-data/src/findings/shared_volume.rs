@@ -1,5 +1,6 @@
 //! All members write into the same directory of one volume.
 
+use policy::quorum::all_members;
 use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 
@@ -24,7 +25,7 @@ struct SharedVolume {
 impl Words for SharedVolume {
     fn reason(&self) -> String {
         let (data, volume) = (self.names.keeps_data(), &self.names.volume);
-        format!("{data} in the volume {volume}, which all {} members share", self.members)
+        format!("{data} in the volume {volume}, which {} share", all_members(self.members.into()))
     }
 
     fn why(&self) -> String {
