@@ -160,7 +160,10 @@ fn storage(system: &System) -> Result<String, String> {
     let needed = system.needs_data.as_ref().map(|needs_data| &needs_data.why);
     let may_be_temporary = system.may_be_temporary.is_some();
     let directories = list(&system.data, directory)?;
-    Ok(format!("Storage {{ directories: {directories}, needed: {needed:?}, may_be_temporary: {may_be_temporary} }},\n"))
+    Ok(format!(
+        "Storage {{ directories: {directories}, needed: {needed:?}, may_be_temporary: {may_be_temporary}, full_copies: {} }},\n",
+        system.full_copies
+    ))
 }
 
 fn directory(data: &Data) -> Result<String, String> {

@@ -1,6 +1,6 @@
 //! A baseline: the findings that a repository has today, so that only new ones count.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -10,8 +10,8 @@ use policy::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnostic::{Diagnostic, Report};
-use crate::input::{STDIN, absolute, relative};
-use crate::report::{identity_in, with_namespace};
+use crate::input::{absolute, relative};
+use crate::report::identity_in;
 use crate::variant;
 
 /// The findings of an earlier check, without lines: those change while the finding is the same.
@@ -44,23 +44,22 @@ impl Count {
     }
 }
 
-/// Returns whether a variant may still have the object. If not, the object has moved.
-fn may_have(variant: &Path, object: &ObjectRef) -> bool {
-    let (source, name) = (variant::source(variant), object.name.as_deref().unwrap_or_default());
-    let is_in = |text: &str| text.contains(name) && text.contains(&object.kind);
-    source != variant || source.is_dir() || fs::read(source).is_ok_and(|text| is_in(&String::from_utf8_lossy(&text)))
-}
-
 impl Baseline {
     /// Returns the findings of a report.
     pub fn of(report: &Report) -> Self {
+        // A 0 tells a variant without the finding from the new place of an object that has moved.
+        let mut variants: HashMap<&ObjectRef, BTreeMap<PathBuf, usize>> = HashMap::new();
+        let of_systems = report.systems.iter().flat_map(|system| &system.objects).map(|it| (&it.object, &it.variant));
+        for (object, variant) in of_systems.chain(report.diagnostics.iter().flat_map(Diagnostic::variants)) {
+            variants.entry(object).or_default().insert(variant::absolute(variant), 0);
+        }
         let mut baseline = Self::default();
         for diagnostic in &report.diagnostics {
             for (object, variant) in diagnostic.variants() {
                 let count = baseline
                     .findings
                     .entry(identity_in(diagnostic, object))
-                    .or_insert_with(|| Count::InFiles(BTreeMap::new()));
+                    .or_insert_with(|| Count::InFiles(variants[object].clone()));
                 if let Count::InFiles(files) = count {
                     *files.entry(variant::absolute(variant)).or_default() += 1;
                 }
@@ -114,9 +113,13 @@ impl Baseline {
 
     /// Hides the findings that the baseline has.
     pub fn apply(mut self, report: &mut Report) {
-        report.hide(|finding| {
-            self.take_total(finding) || !finding.keep_new(|it, object, variant| !self.take(it, object, variant))
-        });
+        report.hide(|finding| self.take_total(finding));
+        // Objects that have moved get only what the others leave.
+        for has_moved in [false, true] {
+            report.hide(|finding| {
+                !finding.keep_new(|it, object, variant| !self.take(&identity_in(it, object), variant, has_moved))
+            });
+        }
     }
 
     /// Counts one less for a finding in an earlier baseline. Returns whether it had the finding for any variant.
@@ -130,19 +133,12 @@ impl Baseline {
     }
 
     /// Counts one less for a finding in a variant, or in the place from which its object has moved. Returns whether there was one.
-    fn take(&mut self, finding: &Diagnostic, object: &ObjectRef, variant: &str) -> bool {
-        let (name, own) = (identity_in(finding, object), variant::absolute(variant));
-        let Some(Count::InFiles(files)) = self.findings.get_mut(&name) else { return false };
-        if let Some(left) = files.get_mut(&own) {
-            return take_one(left);
+    fn take(&mut self, name: &str, variant: &str, has_moved: bool) -> bool {
+        let Some(Count::InFiles(files)) = self.findings.get_mut(name) else { return false };
+        match files.get_mut(&variant::absolute(variant)) {
+            Some(left) => take_one(left),
+            None => has_moved && files.values_mut().any(take_one),
         }
-        // Other findings show that the object was here before, so it has not moved.
-        let about = format!(": {} ", with_namespace(object));
-        let is_here = |count: &Count| matches!(count, Count::InFiles(files) if files.contains_key(&own));
-        let was_here = self.findings.iter().any(|(name, count)| is_here(count) && format!("{name} ").contains(&about));
-        let Some(Count::InFiles(files)) = self.findings.get_mut(&name).filter(|_| !was_here) else { return false };
-        // Standard input can be any variant.
-        files.iter_mut().any(|(old, left)| (variant == STDIN || !may_have(old, object)) && take_one(left))
     }
 }
 

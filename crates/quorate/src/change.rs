@@ -75,7 +75,13 @@ type Key = (Option<PathBuf>, String);
 
 impl Known {
     fn new(before: &Report, old: &[Input], new: &[Input]) -> Self {
-        let files = |inputs: &[Input]| inputs.iter().map(|input| absolute(Path::new(&input.name))).collect();
+        let files = |inputs: &[Input]| {
+            inputs
+                .iter()
+                .filter(|input| !matches!(input.content, Content::Skipped(..)))
+                .map(|input| absolute(Path::new(&input.name)))
+                .collect()
+        };
         let (old_files, new_files) = (files(old), files(new));
         let mut findings: HashMap<Key, (Level, i64)> = HashMap::new();
         for diagnostic in &before.diagnostics {

@@ -33,6 +33,9 @@ use crate::{survival, variant};
 /// The annotation `quorate.dev/exempt-POLICY` counts without further settings: it is reviewed together with the manifest.
 const EXEMPT: &str = "exempt";
 
+/// The number of objects that a thread judges together.
+const BATCH: usize = 48;
+
 /// Judges manifests by policies.
 pub struct Checker {
     pub(crate) policies: Vec<(&'static str, Box<dyn Policy>)>,
@@ -46,6 +49,8 @@ pub struct Checker {
     pub(crate) foreign: Vec<Box<dyn Foreign>>,
     /// Present if the systems get what they survive.
     mapping: Option<Zones>,
+    /// Whether objects that cannot change the map are left out.
+    only_systems: bool,
     /// The facts about the clusters in the configuration.
     facts: BTreeMap<String, Facts>,
     /// The number of inputs that were read.
@@ -82,6 +87,7 @@ impl Checker {
             old: OldObjects::default(),
             foreign: Vec::new(),
             mapping: None,
+            only_systems: false,
             facts: config.environments.clone(),
             done: Arc::default(),
         })
@@ -112,6 +118,12 @@ impl Checker {
     #[must_use]
     pub fn with_scope(self, scope: Scope) -> Self {
         Self { scope, ..self }
+    }
+
+    /// Returns a checker that leaves out the workloads and budgets that belong to no system. The map stays the same.
+    #[must_use]
+    pub fn only_systems(self) -> Self {
+        Self { only_systems: true, ..self }
     }
 
     /// Returns a checker that starts no other program: it lists kustomizations and charts as not judged.
@@ -178,12 +190,23 @@ impl Checker {
         let deployed = systems::deployed(contents);
         report.notes.extend(systems::not_judged(contents, &deployed));
         let environments = Environments::of(inputs, contents);
+        let variants: Vec<Arc<str>> = inputs
+            .iter()
+            .zip(contents)
+            .map(|(input, objects)| {
+                variant::name(
+                    &input.name,
+                    objects.first().and_then(|(object, value)| configured::environment(object, value)),
+                )
+                .into()
+            })
+            .collect();
         let name_variants = |report: &mut Report| {
             for finding in &mut report.diagnostics {
-                let input = finding.place.input;
-                let environment =
-                    contents[input].first().and_then(|(object, value)| configured::environment(object, value));
-                finding.variant = variant::name(&inputs[input].name, environment).into();
+                finding.variant = Arc::clone(&variants[finding.place.input]);
+            }
+            for object in report.systems.iter_mut().flat_map(|system| &mut system.objects) {
+                object.variant = Arc::clone(&variants[object.place.input]);
             }
         };
         name_variants(&mut report);
@@ -287,8 +310,9 @@ impl Checker {
                 cluster: &cluster,
                 namespace: &namespace,
             };
-            let findings = positions.par_iter().map(|position| judge.object(*position));
-            (systems, findings.filter(|report| !report.is_empty()).collect::<Vec<_>>())
+            let own = self.only_systems.then(|| systems::affecting(&systems, &applied, positions));
+            let batches = own.as_ref().unwrap_or(positions).par_chunks(BATCH);
+            (systems, batches.flat_map_iter(|positions| judge.objects(positions)).collect::<Vec<_>>())
         };
         let (systems, findings): (Vec<_>, Vec<_>) = applied.namespaces.par_iter().map(judge).unzip();
         let mut report =

@@ -176,6 +176,8 @@ impl Diagnostic {
         if !self.others.is_empty() {
             self.passed.push((self.object.clone(), Arc::clone(&self.variant)));
             (self.object, self.variant) = self.others.remove(0);
+            // Reports name the first one.
+            self.place.kustomizations.sort_by_key(|name| *name != self.variant);
             return true;
         }
         if self.also_by.is_empty() {

@@ -38,30 +38,59 @@ pub(crate) struct Judge<'a> {
     pub(crate) namespace: &'a Namespace<'a>,
 }
 
+/// An object with the response of each policy that judges it.
+struct Asked<'a> {
+    position: usize,
+    treatment: Treatment,
+    request: Request<'a>,
+    responses: Vec<Option<Response>>,
+}
+
 impl Judge<'_> {
-    /// Judges the creation of an object.
-    pub(crate) fn object(&self, position: usize) -> Report {
+    /// Judges the creation of some objects.
+    ///
+    /// One policy judges all of them before the next, because the code of all policies does not fit into the caches of a processor.
+    pub(crate) fn objects(&self, positions: &[usize]) -> Vec<Report> {
+        let applied = self.applied;
+        let own = positions.iter().copied().filter(|position| !applied.repeated.contains(position));
+        let own =
+            own.map(|it| (it, treatment(applied.value(it), self.scope))).filter(|(_, it)| *it != Treatment::Ignore);
+        let mut asked: Vec<_> = own
+            .map(|(position, treatment)| Asked {
+                position,
+                treatment,
+                request: request(applied, position),
+                responses: Vec::with_capacity(self.policies.len()),
+            })
+            .collect();
+        for (name, policy) in self.policies {
+            for Asked { position, request, responses, .. } in &mut asked {
+                responses.push(applied.created.is_judged_by(*position, name).then(|| {
+                    if applied.replaced.contains(position) {
+                        policy.evaluate(request, self.cluster)
+                    } else {
+                        policy.evaluate_in(request, self.cluster, self.namespace)
+                    }
+                }));
+            }
+        }
+        let diagnostics = positions.iter().filter_map(|position| removed_api_version(applied, *position)).collect();
+        let reports = [Report { diagnostics, ..Report::default() }]
+            .into_iter()
+            .chain(asked.into_iter().map(|it| self.report(it)));
+        reports.filter(|report| !report.is_empty()).collect()
+    }
+
+    /// Returns the responses about an object as a report.
+    fn report(&self, Asked { position, treatment, request, responses }: Asked<'_>) -> Report {
         let applied = self.applied;
         let mut report = Report::default();
-        let source = applied.created.source(position);
-        report.diagnostics.extend(removed_api_version(applied, position));
-        let value = applied.value(position);
-        let is_repeated = applied.repeated.contains(&position);
-        let treatment = if is_repeated { Treatment::Ignore } else { treatment(value, self.scope) };
-        if treatment == Treatment::Ignore {
-            return report;
-        }
-        let request = request(applied, position);
+        let (source, value) = (applied.created.source(position), applied.value(position));
         // Tools such as kubeadm write the files of static pods.
         let is_static = request.kind.kind == PODS.kind && Controller::of(&Node::root(value)) == Ok(Controller::Node);
         let (mut notes, mut unread, mut not_judged) = (Vec::new(), BTreeSet::new(), None);
-        let policies = self.policies.iter().filter(|(name, _)| applied.created.is_judged_by(position, name));
-        for (name, policy) in policies {
-            let response = if applied.replaced.contains(&position) {
-                policy.evaluate(&request, self.cluster)
-            } else {
-                policy.evaluate_in(&request, self.cluster, self.namespace)
-            };
+        for ((name, policy), response) in self.policies.iter().zip(responses) {
+            let Some(response) = response else { continue };
             let Response { mut findings, notes: more, not_judged: reason, remarks, refusal, explanations, .. } =
                 response;
             findings.retain(|finding| {

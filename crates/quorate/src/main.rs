@@ -531,6 +531,8 @@ fn cluster(args: &ClusterArgs) -> Result<u8> {
         (input, Some(not_read))
     };
     let checker = Checker::mapping(&Config::find()?)?;
+    // Only JSON has the findings themselves.
+    let checker = if matches!(args.format, ClusterFormat::Human) { checker.only_systems() } else { checker };
     let (report, mut drains) = in_threads(|| checker.check_cluster(input, not_read));
     if let Some(node) = &args.node {
         drains.only(node).map_err(anyhow::Error::msg)?;

@@ -105,7 +105,10 @@ fn survival(system: &System, disruption: Disruption, findings: &[&Diagnostic], u
     }
     let is_copied = !temporary.is_empty()
         && system.needed().is_some_and(|needed| Some(needed) < system.members)
-        && system.system.and_then(catalogue::system).is_some_and(|known| known.storage().needed.is_none());
+        && system.system.and_then(catalogue::system).is_some_and(|known| known.storage().full_copies);
+    if disruption == Disruption::PodReplaced && !temporary.is_empty() && !is_copied {
+        return of(Outcome::Unknown, temporary);
+    }
     let warnings: Vec<_> = with(Level::Warning).filter(|it| !(is_copied && is_temporary(it))).collect();
     if !warnings.is_empty() {
         return of(Outcome::Unknown, warnings);
@@ -166,7 +169,7 @@ fn without_findings(system: &System, disruption: Disruption) -> (Outcome, String
         (Disruption::ZoneFails, _) if system.spans_zones => {
             (Outcome::Survives, format!("a zone has at most {spare} of {members} members"))
         }
-        (Disruption::ZoneFails, _) => unknown("the zones of its members are not known"),
+        (Disruption::ZoneFails, _) => unknown("no rule is known that spreads it over zones"),
         (Disruption::PodReplaced | Disruption::FullRestart, _) if system.has_volumes => {
             (Outcome::Survives, "each member has a volume of its own".to_owned())
         }
@@ -185,6 +188,9 @@ fn without_findings(system: &System, disruption: Disruption) -> (Outcome, String
             unknown("its StatefulSets do not wait for each other, so update one at a time")
         }
         (Disruption::NodeFails, _) => (Outcome::Survives, format!("{spare} of {members} members may fail")),
+        (Disruption::Update, _) if system.is_updated_by_hand => {
+            (Outcome::Survives, "OnDelete replaces no pod; delete one at a time".to_owned())
+        }
         (Disruption::Update, _) => (Outcome::Survives, "one member at a time".to_owned()),
         (_, _) => (Outcome::Survives, format!("at least {} of {members} members keep running", members - spare)),
     }

@@ -1,6 +1,7 @@
 //! A system: an ensemble with all its objects.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use policy::ObjectRef;
 use policy::quorum::tolerance;
@@ -13,6 +14,7 @@ use crate::survival::Survival;
 /// An ensemble with all its objects.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "these facts do not depend on each other")]
 pub struct System {
     /// The kind, the namespace and the name of its first object: `StatefulSet data/zk`.
     pub name: String,
@@ -40,6 +42,8 @@ pub struct System {
     pub(crate) has_volumes: bool,
     /// Whether no zone can get more members than may fail. Only the map asks for it.
     pub(crate) spans_zones: bool,
+    /// Whether its StatefulSet has the update strategy `OnDelete`.
+    pub(crate) is_updated_by_hand: bool,
     /// Its StatefulSets, also those that an operator stands for.
     pub(crate) sets: Vec<ObjectRef>,
     /// The Services of its members, if these are in several namespaces.
@@ -58,6 +62,8 @@ pub struct SystemObject {
     pub object: ObjectRef,
     /// Its place.
     pub place: Place,
+    /// The file, kustomization or release that deploys it.
+    pub(crate) variant: Arc<str>,
 }
 
 /// Whether a system was judged.
@@ -90,6 +96,7 @@ impl System {
             chart: None,
             has_volumes: false,
             spans_zones: false,
+            is_updated_by_hand: false,
             sets: Vec::new(),
             services: BTreeSet::new(),
             most_on_a_node: None,

@@ -284,6 +284,8 @@ impl Ensembles<'_> {
             }
             let mut system = System { has_volumes, sets, ..of_objects(applied, &objects)? };
             system.system = known.map(|system| system.id);
+            system.is_updated_by_hand =
+                applied.value(*objects.first()?)["spec"]["updateStrategy"]["type"] == "OnDelete";
             let seen = ensemble.seen;
             system.votes = seen.as_ref().and_then(|seen| seen.votes);
             system.members = seen.as_ref().and_then(|seen| seen.members).filter(|_| ensemble.unread.is_none());
@@ -298,6 +300,16 @@ impl Ensembles<'_> {
         };
         self.all.into_values().filter_map(system).collect()
     }
+}
+
+/// Returns the positions without the workloads and budgets that belong to none of these systems.
+pub(crate) fn affecting(systems: &[System], applied: &Applied, positions: &[usize]) -> Vec<usize> {
+    let own: HashSet<&ObjectRef> = systems.iter().flat_map(|system| &system.objects).map(|it| &it.object).collect();
+    let affects = |position: &usize| {
+        let object = &applied.identities[applied.created.source(*position)];
+        !["Deployment", "DaemonSet", DISRUPTION_BUDGETS.kind].contains(&object.kind.as_str()) || own.contains(object)
+    };
+    positions.iter().copied().filter(affects).collect()
 }
 
 /// Joins the systems whose members list each other across namespaces.
@@ -346,9 +358,10 @@ fn of_objects(applied: &Applied, positions: &[usize]) -> Option<System> {
     let object = |position: &usize| SystemObject {
         object: applied.identities[*position].clone(),
         place: applied.objects[*position].place(""),
+        variant: Arc::clone(&applied.objects[*position].file),
     };
     let objects: Vec<SystemObject> = positions.iter().map(object).collect();
-    let SystemObject { object, place } = objects.first()?;
+    let SystemObject { object, place, .. } = objects.first()?;
     let namespace = object.namespace.as_deref().unwrap_or(DEFAULT_NAMESPACE);
     let name = format!("{} {namespace}/{}", object.kind, object.name.as_deref().unwrap_or_default());
     let place = place.clone();

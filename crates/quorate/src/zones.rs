@@ -1,5 +1,6 @@
 //! Finds the systems that survive the failure of a zone. A check ignores zones by default, so the map asks the policy again.
 
+use policy::quorum::majority;
 use policy::{Judge, SettingsError};
 use serde_json::json;
 
@@ -21,11 +22,10 @@ impl Zones {
     /// Returns whether no zone can get more members of the system than may fail.
     pub(crate) fn separate(&self, system: &System, applied: &Applied) -> bool {
         let [set] = system.sets.as_slice() else { return false };
-        let Some(position) =
-            applied.find(set).filter(|_| system.needed() < system.members && system.votes == Some(true))
-        else {
-            return false;
-        };
+        // The policy counts the majority of all members, which is not enough for groups.
+        let is_majority =
+            system.members.is_some_and(|members| members > 2 && system.needed() == Some(majority(members)));
+        let Some(position) = applied.find(set).filter(|_| is_majority) else { return false };
         let pod = &applied.value(position)["spec"]["template"]["spec"];
         if pod["affinity"].is_null() && pod["topologySpreadConstraints"].is_null() {
             return false;

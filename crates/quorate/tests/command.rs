@@ -1008,6 +1008,7 @@ fn a_finding_of_one_overlay_hides_none_of_another() {
         assert!(Command::new("git").args(words.split(' ')).current_dir(here).status().unwrap().success());
     }
     quorate(here, &["check", "--write-baseline", "old.json"]);
+    assert!(codes(here, &["--baseline", "old.json", "base/zk.yaml"]).is_empty(), "the same object in another way");
     fs::write(here.join("prod/kustomization.yaml"), plain).unwrap();
     for [flag, old] in [["--baseline", "old.json"], ["--against", "HEAD"]] {
         let (_, told) = quorate(here, &["check", flag, old, "--format", "github"]);

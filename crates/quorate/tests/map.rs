@@ -112,6 +112,7 @@ fn a_volume_elsewhere_keeps_no_data() {
 
 #[test]
 fn members_without_volumes_copy_their_data_unless_all_restart() {
+    assert_eq!(map(&five("elasticsearch:8.15.0", ""))[2].outcome, Outcome::Unknown, "an index may have no replica");
     let map = map(&five("zookeeper:3.9", ""));
     assert_eq!((map[2].outcome, map[5].outcome), (Outcome::Survives, Outcome::Fails), "{map:#?}");
 }
@@ -140,6 +141,13 @@ fn only_a_rule_about_zones_lets_a_system_survive_one() {
         map(&sound.replace("kubernetes.io/hostname", "topology.kubernetes.io/zone"))[1].outcome,
         Outcome::Survives
     );
+}
+
+#[test]
+fn objects_outside_of_systems_do_not_change_the_map() {
+    let rows = |checker| check(&checker).systems.into_iter().map(|system| system.disruptions).collect::<Vec<_>>();
+    let checker = || Checker::mapping(&Config::default()).unwrap();
+    assert_eq!(rows(checker().only_systems()), rows(checker()));
 }
 
 #[test]

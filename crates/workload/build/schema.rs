@@ -41,6 +41,8 @@ pub(crate) struct System {
     pub(crate) identity: Vec<Setting>,
     #[serde(default)]
     pub(crate) founds: Vec<Founds>,
+    #[serde(default)]
+    pub(crate) full_copies: bool,
     pub(crate) default_heap: Option<DefaultHeap>,
     #[serde(default)]
     pub(crate) heap: Vec<Setting>,

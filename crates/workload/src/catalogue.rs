@@ -129,6 +129,8 @@ pub struct Storage {
     pub needed: Option<&'static str>,
     /// Whether its members may keep no data that must survive, as queues in memory.
     pub may_be_temporary: bool,
+    /// Whether each member has all data, so that a new one copies it from the others.
+    pub full_copies: bool,
 }
 
 /// A directory with the data of a system.

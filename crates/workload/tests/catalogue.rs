@@ -531,6 +531,9 @@ fn render_system(page: &mut String, data: &schema::Catalogue, row: &schema::Syst
         let image = data.image.as_ref().map(|image| format!(" of `{image}`")).unwrap_or_default();
         line(format!("Data{image}: `{place}` {}", cite(&data.source)));
     }
+    if row.full_copies {
+        line("Each member has all data, and a new one copies it from the others.".to_owned());
+    }
     if let Some(reason) = &row.no_data {
         line(format!("No data that must survive: {reason}"));
     }

@@ -120,7 +120,7 @@ impl<'a> Member<'a> {
 
     /// Returns whether a script may give the variable another value.
     fn may_change(&self, name: &str) -> Result<bool, FieldError> {
-        let sets = |word: &&str| word.contains(name) && word.contains("export ");
+        let sets = |word: &&str| **word == *"--override" || word.contains(name) && word.contains("export ");
         Ok(self.is_prepared || self.container.command()?.iter().any(sets) || self.container.args()?.iter().any(sets))
     }
 

@@ -3,7 +3,7 @@
 use policy::{Finding, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::{ContainerFacts, DataDirectory, Model, System, is_official, recognise_set};
-use workload::container::{Container, containers};
+use workload::container::{Container, EnvVar, containers};
 use workload::{FieldError, Node, configuration};
 
 use crate::View;
@@ -98,6 +98,9 @@ impl<'a> View<'a> {
         let system = self.review.system_of(value, spec, labels);
         let Some(system) = system.filter(|system| system.storage().is_kept()) else { return Ok(()) };
         let facts = ContainerFacts::read(value).with_labels(labels);
+        if self.is_deployment() && !system.is_served_by(&facts) {
+            return Ok(());
+        }
         let Some(mut directories) = system.storage().directories(&facts) else { return Ok(()) };
         let mounts = self.mounts(container)?;
         let own = directories.iter().position(|directory| directory.is_of_image);
@@ -172,7 +175,7 @@ impl<'a> View<'a> {
         let words = [container.command()?, container.args()?].concat();
         let is_script =
             |word: &&str| word.contains([' ', '$']) || word.ends_with("sh") && !word.ends_with("kafka-server-start.sh");
-        let may_change = words.iter().any(|word| is_script(word) || word.contains(key));
+        let may_change = sets_directory(container)? || words.iter().any(|word| is_script(word) || word.contains(key));
         if may_change || !pod.items_at("initContainers")?.is_empty() || container.node.get("envFrom")?.is_present() {
             return Ok(None);
         }
@@ -182,7 +185,8 @@ impl<'a> View<'a> {
         // The start script of another image may change the file.
         let is_read = words.iter().any(|word| word.ends_with(&file.key))
             || ["nats", "zookeeper", "hashicorp/vault"].iter().any(|name| is_official(name, container.image));
-        let is_plain = path.starts_with('/') && !path.contains([',', '$', '<']);
+        let is_plain =
+            !file.text.contains("metadata.log.dir") && path.starts_with('/') && !path.contains([',', '$', '<']);
         Ok((is_read && is_plain).then(|| path.trim_end_matches('/').to_owned()))
     }
 
@@ -376,9 +380,18 @@ impl Names {
 
 /// Returns whether nothing but its variables configures the container. `mounts` is the number of its volumes without configuration.
 fn is_as_built(container: &Container<'_>, mounts: usize) -> Result<bool, FieldError> {
-    let is_started_otherwise = !container.command()?.is_empty() || !container.args()?.is_empty();
+    let is_started_otherwise =
+        sets_directory(container)? || !container.command()?.is_empty() || !container.args()?.is_empty();
     let has_files = container.node.items_at("volumeMounts")?.len() > mounts;
     Ok(!is_started_otherwise && !has_files && container.node.items_at("envFrom")?.is_empty())
+}
+
+/// Returns whether a variable may name a directory for the data that the catalogue cannot read.
+fn sets_directory(container: &Container<'_>) -> Result<bool, FieldError> {
+    let sets = |it: &EnvVar<'_>| {
+        it.name.ends_with("METADATA_LOG_DIR") || it.value.as_deref().is_some_and(|text| text.contains("dataDir"))
+    };
+    Ok(container.env()?.iter().any(sets))
 }
 
 /// Returns whether the container only waits, as a shell with the client of the system does.

@@ -177,7 +177,7 @@ fn system(system: &System) -> SystemEntry<'_> {
 }
 
 fn object(of_system: &SystemObject) -> ObjectEntry<'_> {
-    let SystemObject { object, place } = of_system;
+    let SystemObject { object, place, .. } = of_system;
     ObjectEntry { object, file: &place.file, line: line(place) }
 }
 

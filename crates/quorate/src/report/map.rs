@@ -43,6 +43,10 @@ pub fn write(report: &Report, color: bool, out: &mut impl Write) -> io::Result<(
         let place = problem.place.as_ref().map(|place| super::place(place) + ": ").unwrap_or_default();
         writeln!(out, "{place}problem: {}", safe(&problem.message))?;
     }
+    if let Some(code) = report.systems.iter().flat_map(|system| &system.disruptions).find_map(|it| it.findings.first())
+    {
+        writeln!(out, "quorate check shows the fixes; to read more about a finding: quorate explain {}", safe(code))?;
+    }
     writeln!(out, "{}", systems::count(&report.systems))
 }
 

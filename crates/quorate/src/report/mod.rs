@@ -40,7 +40,7 @@ pub(crate) fn identity_in(diagnostic: &Diagnostic, object: &ObjectRef) -> String
 }
 
 /// Returns the kind, the name and the namespace of an object.
-pub(crate) fn with_namespace(object: &ObjectRef) -> String {
+fn with_namespace(object: &ObjectRef) -> String {
     object.spoken() + &object.namespace.as_deref().map(|namespace| format!(" in {namespace}")).unwrap_or_default()
 }
 

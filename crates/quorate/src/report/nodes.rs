@@ -19,6 +19,7 @@ pub fn write(drains: &Drains, color: bool, out: &mut impl Write) -> io::Result<(
     let width = drains.nodes.iter().map(|node| node.name.chars().count()).max().unwrap_or_default();
     for node in &drains.nodes {
         let (answer, style) = match node.can_be_drained {
+            Some(true) if !node.costs.is_empty() => ("not safe", AnsiColor::Red),
             Some(true) => ("yes", AnsiColor::Green),
             Some(false) => ("no", AnsiColor::Red),
             None => ("not known", AnsiColor::Yellow),
@@ -39,6 +40,9 @@ pub fn write(drains: &Drains, color: bool, out: &mut impl Write) -> io::Result<(
         return Ok(());
     }
     let in_turn = match drains.all_nodes_in_turn {
+        Some(true) if drains.nodes.iter().any(|node| !node.costs.is_empty()) => {
+            "all drains would end, but some cost a system its majority or its data"
+        }
         Some(true) => "all nodes can be drained one after the other, if each comes back before the next",
         Some(false) => "not all nodes can be drained one after the other",
         None => "it is not known whether all nodes can be drained one after the other",

@@ -51,6 +51,10 @@ fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> 
 
 /// Returns whether a script, a variable or a file may name other nodes.
 fn may_join(container: &Container<'_>, view: &View<'_>) -> Result<bool, FieldError> {
+    // An operator may join them.
+    if !view.review.object.items_at("metadata.ownerReferences")?.is_empty() {
+        return Ok(true);
+    }
     let has_script =
         ["command", "args", "envFrom", "lifecycle.postStart"].iter().any(|it| container.node.value_at(it).is_some());
     if has_script || container.env()?.iter().any(|it| it.name.contains("CONF") || it.name.contains("ARGS")) {
