@@ -98,6 +98,9 @@ pub fn tolerance(members: i64) -> i64 {
     (members - 1).max(0) / 2
 }
 
+/// Groups from this size on stand for erasure coding, which has parity instead of replicas.
+pub const ERASURE_SET: i64 = 6;
+
 /// Returns "both members", or words such as "all 3 members".
 pub fn all_members(members: i64) -> String {
     if members == 2 { "both members".to_owned() } else { format!("all {members} members") }

@@ -302,12 +302,13 @@ impl Ensembles<'_> {
     }
 }
 
-/// Returns the positions without the workloads and budgets that belong to none of these systems.
+/// Returns the positions without the workloads, pods and budgets that belong to none of these systems.
 pub(crate) fn affecting(systems: &[System], applied: &Applied, positions: &[usize]) -> Vec<usize> {
     let own: HashSet<&ObjectRef> = systems.iter().flat_map(|system| &system.objects).map(|it| &it.object).collect();
     let affects = |position: &usize| {
         let object = &applied.identities[applied.created.source(*position)];
-        !["Deployment", "DaemonSet", DISRUPTION_BUDGETS.kind].contains(&object.kind.as_str()) || own.contains(object)
+        !["Deployment", "DaemonSet", "ReplicaSet", PODS.kind, DISRUPTION_BUDGETS.kind].contains(&object.kind.as_str())
+            || own.contains(object)
     };
     positions.iter().copied().filter(affects).collect()
 }

@@ -27,8 +27,9 @@ impl Members {
     pub(crate) fn why(&self) -> String {
         match self {
             Self { votes: false, .. } => "no pod is left to serve requests".to_owned(),
-            // Such large groups stand for erasure coding, which has no replicas.
-            Self { group: Some(6..), .. } => "its parity cannot replace that many members".to_owned(),
+            Self { group: Some(policy::quorum::ERASURE_SET..), .. } => {
+                "its parity cannot replace that many members".to_owned()
+            }
             Self { group: Some(group), .. } => {
                 format!("each piece of data has {group} replicas and may lose the majority of them")
             }

@@ -37,6 +37,7 @@ impl Words for BigStepDown {
 
     fn why(&self) -> String {
         match self.group {
+            Some(policy::quorum::ERASURE_SET..) => "its parity cannot replace that many members".to_owned(),
             Some(group) => format!("each piece of data has {group} replicas, and may lose the majority of them"),
             None => {
                 format!("the members that are left still count all {}; {}", self.before, majority_needed(self.before))
