@@ -9,6 +9,7 @@ mod plane;
 mod pods;
 mod programs;
 mod record;
+mod tools;
 
 use std::process::ExitCode;
 

@@ -119,11 +119,10 @@ impl Drains {
         let not_read = not_read.unwrap_or_else(|| state.missing());
         let knows = |resource| not_read.iter().all(|it| !it.resource.starts_with(resource));
         let cluster = Cluster { state: &state, systems, knows_pods: knows(PODS), knows_budgets: knows(BUDGETS) };
-        let nodes = state.nodes.iter().map(|(name, node)| cluster.drain(name, node)).collect();
+        let nodes: Vec<_> = state.nodes.iter().map(|(name, node)| cluster.drain(name, node)).collect();
+        let all_nodes_in_turn = cluster.in_turn(&nodes);
         today::add(&state, systems);
-        let mut drains = Self { nodes, all_nodes_in_turn: None, not_read };
-        drains.all_nodes_in_turn = drains.in_turn();
-        drains
+        Self { nodes, all_nodes_in_turn, not_read }
     }
 
     /// Keeps only this node.
@@ -133,15 +132,6 @@ impl Drains {
     pub fn only(&mut self, name: &str) -> Result<(), String> {
         self.nodes.retain(|node| node.name == name);
         if self.nodes.is_empty() { Err(format!("there is no node {name}")) } else { Ok(()) }
-    }
-
-    fn in_turn(&self) -> Option<bool> {
-        let has = |answer| self.nodes.iter().any(|node| node.can_be_drained == answer);
-        match () {
-            () if has(Some(false)) => Some(false),
-            () if has(None) || self.nodes.is_empty() => None,
-            () => Some(true),
-        }
     }
 }
 
@@ -193,6 +183,34 @@ impl Cluster<'_> {
         NodeState { name: name.to_owned(), can_be_drained, blocked_by, costs, shared_by }
     }
 
+    /// Returns whether the drains end one after the other. Each changes the cluster for the next.
+    fn in_turn(&self, answers: &[NodeState]) -> Option<bool> {
+        let mut is_known = !answers.is_empty();
+        // Budgets whose unready pod an earlier drain replaces, perhaps by a ready one.
+        let mut relieved = Vec::new();
+        for (node, answer) in self.state.nodes.values().zip(answers) {
+            let may_end = |it: &Blocker| it.budget.as_ref().is_some_and(|budget| relieved.contains(&budget));
+            if answer.can_be_drained == Some(false) && !answer.blocked_by.iter().all(may_end) {
+                return Some(false);
+            }
+            is_known &= answer.can_be_drained == Some(true);
+            for pod in node.pods.iter().filter(|pod| !pod.is_left && (!pod.is_ready || node.repels(pod))) {
+                for budget in self.budgets(pod) {
+                    // The new pod needs room elsewhere.
+                    is_known &= !node.repels(pod);
+                    relieved.extend((!pod.is_ready && budget.healthy >= budget.required).then_some(&budget.name));
+                }
+            }
+        }
+        is_known.then_some(true)
+    }
+
+    /// Returns the budgets that select a pod.
+    fn budgets(&self, pod: &Pod<'_>) -> Vec<&Budget> {
+        let budgets = self.state.budgets.get(pod.namespace).into_iter().flatten();
+        budgets.filter(|it| it.selector.matches(&pod.labels) == Answer::Yes).collect()
+    }
+
     /// Returns the losses of the system at `position` if so many of its ready members are evicted at once.
     fn losses(&self, position: usize, evicted: i64) -> impl Iterator<Item = Loss> {
         let (system, left) = (&self.systems[position], self.state.ready[position] - evicted);
@@ -221,8 +239,7 @@ impl Cluster<'_> {
         if !self.knows_budgets {
             return Err((false, None, "the PodDisruptionBudgets were not read".to_owned()));
         }
-        let budgets = self.state.budgets.get(pod.namespace).into_iter().flatten();
-        let own: Vec<&Budget> = budgets.filter(|it| it.selector.matches(&pod.labels) == Answer::Yes).collect();
+        let own = self.budgets(pod);
         let budget = match own[..] {
             [] => return Ok(()),
             [budget] => budget,

@@ -47,17 +47,22 @@ fn dump(recorded: &Value) -> Value {
     json!({ "apiVersion": "v1", "kind": "List", "items": items })
 }
 
+/// Returns the report about a dump.
+fn cluster(dump: &Value) -> Value {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    command.args(["cluster", "--file", "-", "--format", "json"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    child.stdin.take().unwrap().write_all(dump.to_string().as_bytes()).unwrap();
+    serde_json::from_slice(&child.wait_with_output().unwrap().stdout).unwrap()
+}
+
 #[test]
 fn a_node_can_be_drained_exactly_if_its_pod_was_evicted() {
     let text = fs::read_to_string(corpus::root().join("test-data/recorded/drains.jsonl")).unwrap();
     let (mut wrong, mut drained, mut blocked) = (Vec::new(), 0, 0);
     for line in text.lines().skip(1) {
         let recorded: Value = serde_json::from_str(line).unwrap();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
-        command.args(["cluster", "--file", "-", "--format", "json"]).stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut child = command.spawn().unwrap();
-        child.stdin.take().unwrap().write_all(dump(&recorded).to_string().as_bytes()).unwrap();
-        let report: Value = serde_json::from_slice(&child.wait_with_output().unwrap().stdout).unwrap();
+        let report = cluster(&dump(&recorded));
         for node in report["nodes"].as_array().unwrap() {
             let name = node["name"].as_str().unwrap();
             let pod = name.trim_start_matches("node-of-");
@@ -72,4 +77,27 @@ fn a_node_can_be_drained_exactly_if_its_pod_was_evicted() {
     }
     assert!(drained > 20 && blocked > 20, "{drained} can be drained, {blocked} not");
     assert!(wrong.is_empty(), "{} nodes:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+#[test]
+fn no_answer_contradicts_kubectl_drain() {
+    let text = fs::read_to_string(corpus::root().join("test-data/recorded/nodes.jsonl")).unwrap();
+    let (mut wrong, mut answers) = (Vec::new(), Vec::new());
+    for line in text.lines().skip(1) {
+        let recorded: Value = serde_json::from_str(line).unwrap();
+        let report = cluster(&json!({ "apiVersion": "v1", "kind": "List", "items": recorded["objects"] }));
+        let ended = recorded["seen"].as_array().unwrap();
+        for (what, said, seen) in [
+            ("first", &report["nodes"][0]["canBeDrained"], ended.first()),
+            ("all", &report["allNodesInTurn"], ended.last()),
+        ] {
+            answers.push(said.as_bool());
+            if !said.is_null() && Some(said) != seen {
+                wrong.push(format!("{}: {what}: {said}", recorded["from"]));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    let count = |answer| answers.iter().filter(|it| **it == answer).count();
+    assert!(count(Some(true)) > 15 && count(Some(false)) > 15 && count(None) < 15, "{answers:?}");
 }

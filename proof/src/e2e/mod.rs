@@ -8,7 +8,6 @@ mod never;
 mod play;
 mod rules;
 mod server;
-mod tools;
 
 use anyhow::Result;
 

@@ -15,11 +15,11 @@ use super::cases::known;
 use super::hooks;
 use super::rules;
 use super::server::{self, Server};
-use super::tools::Tools;
 use crate::api::{Api, Call};
 use crate::plane::{self, LIMIT, Plane, node};
 use crate::pods::{is_ready, uid};
 use crate::programs::Programs;
+use crate::tools::Tools;
 
 const AT_ONCE: usize = 4;
 const AUTOSCALER: &str = "system:serviceaccount:kube-system:horizontal-pod-autoscaler";

@@ -3,6 +3,7 @@
 
 mod admission;
 mod drains;
+mod nodes;
 mod objects;
 mod separation;
 
@@ -92,15 +93,19 @@ impl From<Refusal> for Stop {
 }
 
 pub async fn run(args: &Args) -> Result<bool> {
-    let names = RECORDINGS.map(|recording| recording.name);
+    let names: Vec<_> = RECORDINGS.iter().map(|recording| recording.name).chain([nodes::NAME]).collect();
     if let Some(unknown) = args.names.iter().find(|name| !names.contains(&name.as_str())) {
         bail!("there is no recording \"{unknown}\"; there are: {}", names.join(", "));
+    }
+    let is_wanted = |wanted: &str| args.names.is_empty() || args.names.iter().any(|name| name == wanted);
+    if is_wanted(nodes::NAME) {
+        nodes::record(args.case.as_deref()).await?;
     }
     let programs = Programs::find(&PROGRAMS)?;
     with_plane(&programs, &LEAN, async |plane| {
         let mut is_whole = true;
         for recording in RECORDINGS {
-            if args.names.is_empty() || args.names.iter().any(|name| name == recording.name) {
+            if is_wanted(recording.name) {
                 is_whole &= record(&plane.api, &recording, args.case.as_deref()).await?;
             }
         }
@@ -151,14 +156,19 @@ async fn record(api: &Api, recording: &Recording, only: Option<&str>) -> Result<
     for failure in &failures {
         println!("  failed: {failure}");
     }
+    write(recording.name, &lines, only)?;
+    Ok(failures.is_empty())
+}
+
+/// Writes the file of a recording. A part of one is only printed.
+fn write(name: &str, lines: &[String], only: Option<&str>) -> Result<()> {
     if only.is_some() {
         println!("{}", lines.join("\n"));
-        return Ok(failures.is_empty());
+        return Ok(());
     }
-    let file = corpus::root().join(format!("test-data/recorded/{}.jsonl", recording.name));
+    let file = corpus::root().join(format!("test-data/recorded/{name}.jsonl"));
     fs::create_dir_all(file.with_file_name(""))?;
-    fs::write(file, lines.join("\n") + "\n")?;
-    Ok(failures.is_empty())
+    Ok(fs::write(file, lines.join("\n") + "\n")?)
 }
 
 /// Asks again and again, until `test` returns something.

@@ -39,9 +39,22 @@ pub(super) struct NodeWithPods<'a> {
     pub(super) zone: Option<&'a str>,
     /// Whether its kubelet does not answer.
     pub(super) is_unreachable: bool,
+    /// The keys of the taints that keep new pods away, also after `kubectl uncordon`.
+    taints: Vec<&'a str>,
+}
+
+impl NodeWithPods<'_> {
+    /// Returns whether a taint keeps the pod from coming back.
+    pub(super) fn repels(&self, pod: &Pod<'_>) -> bool {
+        self.taints.iter().any(|taint| {
+            let mut tolerations = pod.value["spec"]["tolerations"].as_array().into_iter().flatten();
+            !tolerations.any(|it| ["", taint].contains(&it["key"].as_str().unwrap_or_default()))
+        })
+    }
 }
 
 pub(super) struct Pod<'a> {
+    value: &'a Value,
     pub(super) namespace: &'a str,
     pub(super) name: &'a str,
     pub(super) labels: Labels,
@@ -84,6 +97,9 @@ impl<'a> State<'a> {
                 "Node" => {
                     let node = state.nodes.entry(name).or_default();
                     node.zone = value["metadata"]["labels"][TOPOLOGY[1]].as_str();
+                    let taints = value["spec"]["taints"].as_array().into_iter().flatten();
+                    let taints = taints.filter(|it| it["effect"] == "NoSchedule").filter_map(|it| it["key"].as_str());
+                    node.taints = taints.filter(|key| *key != "node.kubernetes.io/unschedulable").collect();
                     node.is_unreachable = readiness(value) == Some("Unknown");
                 }
                 "Pod" => {
@@ -147,6 +163,7 @@ impl<'a> Pod<'a> {
         let is_mirror = metadata["annotations"].get("kubernetes.io/config.mirror").is_some();
         let is_deleted = !metadata["deletionTimestamp"].is_null();
         let pod = Self {
+            value,
             namespace,
             name,
             labels: Labels::new(&Node::root(metadata).string_map_at("labels").unwrap_or_default()),
