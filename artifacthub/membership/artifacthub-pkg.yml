@@ -38,7 +38,7 @@ install: |
   `--allow-context-aware` grants the look-ups that the policy asks for: read in the manifest which they are, and see that the service account of the policy-server may list and watch these kinds. Begin with `mode: monitor`: what would be denied is only reported then.
 containsSecurityUpdates: false
 changes:
-- description: "`membership` reports members that cannot find each other, that have the same name, or that nothing starts again. It also reports controllers that elect no leader."
+- description: "`membership` reports members that cannot find each other, that have a wrong name or address, or that nothing starts again. It also reports controllers that elect no leader."
 prerelease: true
 maintainers:
 - email: maintainers@quorate.dev
