@@ -129,7 +129,7 @@ impl Cluster<'_> {
             }
             Layout::TaintedFirst => drop(self.kubectl(&format!("taint nodes {name}-0 a:NoSchedule")).await?),
             Layout::CrowdedBesideTaints => {
-                drop(self.kubectl(&format!("taint nodes {name}-1 {name}-2 a:NoSchedule")).await?)
+                self.kubectl(&format!("taint nodes {name}-1 {name}-2 a:NoSchedule")).await?;
             }
             Layout::Apart | Layout::Crowded | Layout::CrowdedBesideFullNodes => {}
         }
