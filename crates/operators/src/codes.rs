@@ -5,3 +5,5 @@ pub use disruption_budget::codes::*;
 pub use odd_replicas::codes::*;
 pub use persistent_data::codes::*;
 pub use policy::finding::{EXEMPTED, MALFORMED};
+pub use probes::codes::*;
+pub use resource_limits::codes::*;

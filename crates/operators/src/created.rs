@@ -1,14 +1,27 @@
 //! The objects that operators create, and the fields of the custom resource that they come from.
 
+use policy::{Fact, ObjectRef, Statement};
 use serde_json::{Value, json};
-use workload::edit::Edit;
 use workload::path::Segment;
 use workload::{FieldError, Node, Path};
 
+pub(crate) use crate::advice::Advice;
 use crate::codes::{
-    BLOCKS_DRAINS, CANNOT_REJOIN, DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, EVEN_MEMBERS,
-    LOSES_ONLY_COPY, TOO_FEW_MEMBERS,
+    CANNOT_REJOIN, DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, EVEN_MEMBERS, LOSES_ONLY_COPY,
+    TOO_FEW_MEMBERS,
 };
+use crate::facts::{Doubt, Refusal};
+use crate::labels::Undecided;
+
+/// The topology key of nodes.
+pub(crate) const HOST: &str = "kubernetes.io/hostname";
+/// The topology key of zones.
+pub(crate) const ZONE: &str = "topology.kubernetes.io/zone";
+/// The required anti-affinity terms of a StatefulSet.
+pub(crate) const REQUIRED_TERMS: &str =
+    "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+/// The topology spread constraints of a StatefulSet.
+pub(crate) const SPREAD: &str = "spec.template.spec.topologySpreadConstraints";
 
 /// The prefix of the annotations of Quorate.
 const PREFIX: &str = "quorate.dev/";
@@ -29,6 +42,10 @@ pub const LOST_DATA: &[&str] = &[
 
 /// An object that an operator creates from a custom resource.
 #[derive(Debug, Clone)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is independent of the others"
+)]
 pub struct Created {
     /// A StatefulSet, a PodDisruptionBudget or a `HorizontalPodAutoscaler`.
     pub object: Value,
@@ -38,30 +55,40 @@ pub struct Created {
     pub only_prefers: bool,
     /// Whether the operator creates a `NetworkPolicy` that lets the members receive traffic from each other.
     pub admits_members: bool,
+    /// Whether Kubernetes updates the pods, and not the operator.
+    pub is_rolled_by_kubernetes: bool,
     /// The number of members that vote, if not all do.
     pub voters: Option<i64>,
+    /// The facts that the model states, with their places in the custom resource.
+    pub statements: Vec<Statement>,
+    /// The fields that make facts unknown.
+    pub doubts: Vec<Doubt>,
+    /// The terms and constraints that may select the members.
+    pub undecided: Vec<Undecided>,
+    /// The values that stop the operator.
+    pub refusals: Vec<Refusal>,
+    /// The custom resource, in the same namespace, that its own one is a part of.
+    pub parent: Option<ObjectRef>,
     /// Replaces the advice of a policy that does not fit the custom resource.
     pub advice: Vec<Advice>,
+    /// Whether the operator creates the object once, and never updates it.
+    pub(crate) is_never_updated: bool,
+    /// The labels that all members of the ensemble have.
+    pub(crate) peers: Value,
+    /// The part of the custom resource that describes the object.
+    part: Path,
     /// Fields of `object`, each with the field of the custom resource that sets it. The first that fits counts.
     fields: Vec<(Path, Path)>,
-}
-
-/// The right change of a custom resource.
-#[derive(Debug, Clone)]
-pub struct Advice {
-    /// The codes of the findings that it is for.
-    pub codes: &'static [&'static str],
-    /// The field of the custom resource that causes the finding.
-    pub path: Path,
-    /// The change in words.
-    pub text: String,
-    /// The change.
-    pub edits: Vec<Edit>,
-    /// Whether the field can be right for a reason that no manifest shows. The finding is then a warning.
-    pub may_be_right: bool,
+    /// The fields of `object` that `parent` sets.
+    inherited: Vec<Path>,
 }
 
 impl Created {
+    /// Returns whether the object is a StatefulSet.
+    pub fn is_set(&self) -> bool {
+        self.object["kind"] == "StatefulSet"
+    }
+
     /// Returns the field of the custom resource that sets the field at `path` of the created object.
     pub fn source(&self, path: Path) -> Option<Path> {
         let (field, source) = self
@@ -76,49 +103,30 @@ impl Created {
         }))
     }
 
-    /// Returns the advice for findings with this code.
-    pub fn advice(&self, code: &str) -> Option<&Advice> {
-        self.advice
-            .iter()
-            .find(|advice| advice.codes.contains(&code))
+    /// Returns [`Self::parent`] if it has the field that [`Self::source`] returns for `path`.
+    pub fn holder(&self, path: Path) -> Option<&ObjectRef> {
+        let is_inherited = self.inherited.iter().any(|field| path.is_within(*field));
+        self.parent.as_ref().filter(|_| is_inherited)
     }
 
-    /// Adds the right change for findings with these codes.
-    pub(crate) fn advise(
-        mut self,
-        codes: &'static [&'static str],
-        edit: Edit,
-        text: impl Into<String>,
-    ) -> Self {
-        let (path, edits) = (edit.path(), vec![edit]);
-        self.advice.push(Advice {
-            codes,
-            path,
-            text: text.into(),
-            edits,
-            may_be_right: false,
-        });
-        self
-    }
-
-    /// Advises to remove the budget, which the user asks for in `own`, if there is only one pod.
-    pub(crate) fn unless_alone(self, own: &Node<'_>, members: i64) -> Self {
-        if members > 1 || own.is_absent() {
-            return self;
+    /// Returns whether the field of the custom resource at `path` belongs to a part, such as a node pool, that describes this object.
+    pub(crate) fn is_described_by(&self, path: Path) -> bool {
+        // The part of a budget is mostly a field beside those of its pods.
+        let around = self.part.split_last().filter(|_| !self.is_set());
+        match around {
+            Some((around, Segment::Field(_))) => path.is_within(around),
+            _ => path.is_within(self.part),
         }
-        let text = format!(
-            "remove {}; a single pod cannot move without an interruption",
-            own.path()
-        );
-        self.advise(&[BLOCKS_DRAINS], Edit::remove(own.path()), text)
     }
 
     /// Gives the object an annotation of Quorate.
-    pub(crate) fn annotate(mut self, key: &str, value: &str) -> Self {
-        merge(
-            &mut self.object,
-            json!({ "metadata": { "annotations": { format!("{PREFIX}{key}"): value } } }),
-        );
+    pub(crate) fn annotate(self, key: &str, value: &str) -> Self {
+        self.mark(&format!("{PREFIX}{key}"), value)
+    }
+
+    /// Gives the object an annotation.
+    pub(crate) fn mark(mut self, key: &str, value: &str) -> Self {
+        self.object["metadata"]["annotations"][key] = value.into();
         self
     }
 
@@ -136,15 +144,7 @@ impl Created {
             "give the {parts} {} voting members together",
             total.max(3) | 1
         );
-        let codes = &[EVEN_MEMBERS, TOO_FEW_MEMBERS];
-        self.advice.push(Advice {
-            codes,
-            path,
-            text,
-            edits: Vec::new(),
-            may_be_right: false,
-        });
-        self
+        self.with_advice(Advice::new(&[EVEN_MEMBERS, TOO_FEW_MEMBERS], path, text))
     }
 
     /// Says that the data of each member is deleted with its pod, because of the field at `path`. `members` is the number of all that vote
@@ -160,15 +160,46 @@ impl Created {
                 json!({ "spec": { "template": { "spec": { "volumes": [volume] } } } }),
             );
         }
-        let (codes, text, may_be_right) = (LOST_DATA, text.into(), members < 2);
-        self.advice.push(Advice {
-            codes,
-            path,
-            text,
-            edits: Vec::new(),
-            may_be_right,
-        });
-        self
+
+        let advice = Advice {
+            may_be_right: members < 2,
+            ..Advice::new(LOST_DATA, path, text)
+        };
+        let reason = "the data of each member is deleted with its pod";
+        let risk = Statement::at_risk(Fact::Data, reason, &advice.text);
+        self.state(risk.at(path)).with_advice(advice)
+    }
+
+    /// Copies `fields` from `part` of the custom resource into the container. Each has its name in the container first.
+    pub(crate) fn copy_to_container(
+        &mut self,
+        part: &Node<'_>,
+        fields: &[(&'static str, &'static str)],
+    ) -> Result<(), FieldError> {
+        for (field, source) in fields {
+            let source = part.dig(source)?;
+            if let Some(value) = source.value() {
+                self.object["spec"]["template"]["spec"]["containers"][0][*field] = value.clone();
+            }
+            self.trace(container().field(field), source.path());
+        }
+        Ok(())
+    }
+
+    /// Says that the field of the custom resource at `source` sets `field` of the object.
+    pub(crate) fn trace(&mut self, field: Path, source: Path) {
+        self.fields.insert(0, (field, source));
+    }
+
+    /// Does the same as [`Self::copy`], but `part` is in [`Self::parent`].
+    pub(crate) fn inherit(
+        &mut self,
+        part: &Node<'_>,
+        fields: &[(&str, &'static str)],
+    ) -> Result<(), FieldError> {
+        let paths = fields.iter().map(|(field, _)| Path::fields(field));
+        self.inherited.extend(paths);
+        self.copy(part, fields)
     }
 
     /// Copies `fields` from `part` of the custom resource, and remembers where they come from. Each has its name in the created
@@ -202,6 +233,11 @@ impl Created {
     }
 }
 
+/// Returns the place of the container in a StatefulSet.
+pub(crate) fn container() -> Path {
+    Path::fields("spec.template.spec.containers").index(0)
+}
+
 /// The pods that an operator creates for a custom resource.
 pub(crate) struct Pods<'a> {
     /// The name of their StatefulSet.
@@ -227,9 +263,11 @@ impl Pods<'_> {
         resource: &Node<'_>,
         part: &Node<'_>,
     ) -> Result<Created, FieldError> {
-        let spec = json!({ "replicas": 1, "template": { "spec": self.defaults } });
+        let spec = json!({ "replicas": 1, "podManagementPolicy": "Parallel", "template": { "spec": self.defaults } });
         let mut created = new(resource, "apps/v1", "StatefulSet", &self.name, &spec)?;
         created.copy(part, self.fields)?;
+        (created.part, created.peers) = (part.path(), self.selector.clone());
+
         let mut labels = self.selector.clone();
         merge(&mut labels, self.labels);
         let mut container = self.container;
@@ -264,6 +302,7 @@ pub(crate) fn budget(
         );
     }
     created.copy(part, fields)?;
+    created.part = part.path();
     Ok(created)
 }
 
@@ -303,8 +342,18 @@ pub(crate) fn new(
         checks_count: false,
         only_prefers: false,
         admits_members: false,
+        is_rolled_by_kubernetes: false,
         voters: None,
+        statements: Vec::new(),
+        doubts: Vec::new(),
+        undecided: Vec::new(),
+        refusals: Vec::new(),
+        parent: None,
         advice: Vec::new(),
+        is_never_updated: false,
+        peers: Value::Null,
+        part: Path::root(),
+        inherited: Vec::new(),
         fields: vec![(metadata, metadata)],
     })
 }
@@ -324,7 +373,7 @@ pub(crate) fn merge(object: &mut Value, patch: Value) {
 
 /// Returns the affinity of an operator that prefers nodes without another pod with these labels.
 pub(crate) fn preferred_apart(labels: &Value) -> Value {
-    let term = json!({ "labelSelector": { "matchLabels": labels }, "topologyKey": "kubernetes.io/hostname" });
+    let term = json!({ "labelSelector": { "matchLabels": labels }, "topologyKey": HOST });
     let preference = json!([{ "weight": 100, "podAffinityTerm": term }]);
     json!({ "affinity": { "podAntiAffinity": { "preferredDuringSchedulingIgnoredDuringExecution": preference } } })
 }

@@ -159,6 +159,7 @@ fn disruption_budget(
         budget.advice.push(Advice {
             codes,
             path,
+            is_in_parent: false,
             text,
             edits,
             may_be_right: true,

@@ -83,7 +83,7 @@ pub(crate) fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, F
             ),
         ],
     };
-    let mut pods = pods.create(pool, pool)?;
+    let mut pods = pods.create(pool, pool)?.without_scale("StrimziPodSet");
     pods.admits_members = true;
     let is_voting = |pool: &&Node<'_>| {
         pool.strings_at("spec.roles")
@@ -156,7 +156,7 @@ pub(crate) fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created
                 ),
             ],
         };
-        let mut pods = pods.create(kafka, &own)?;
+        let mut pods = pods.create(kafka, &own)?.without_scale("StrimziPodSet");
         pods.admits_members = true;
         if let Some(path) = temporary_data(&own.get("storage")?)? {
             pods = pods.lose_data(path, LASTING, nodes);
@@ -180,6 +180,7 @@ fn advise_budget(pods: Created, others: &[&Value], nodes: i64, path: Path) -> Cr
         pods.advice.push(Advice {
             codes: &[MISSING_BUDGET],
             path,
+            is_in_parent: false,
             text,
             edits: Vec::new(),
             may_be_right: false,
@@ -235,6 +236,7 @@ fn disruption_budget(
     budget.advice.push(Advice {
         codes: &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM],
         path,
+        is_in_parent: false,
         text,
         edits: vec![Edit::set(path, 1)],
         may_be_right: unavailable == 0,
@@ -242,6 +244,7 @@ fn disruption_budget(
     budget.advice.push(Advice {
         codes: &[OVERLAPPING_BUDGETS],
         path,
+        is_in_parent: false,
         text: format!(
             "delete this budget, unless the Deployment of Strimzi sets {GENERATION} to false"
         ),

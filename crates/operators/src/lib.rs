@@ -1,148 +1,77 @@
 //! The StatefulSets and PodDisruptionBudgets that operators create from their custom resources.
 //!
-//! [`create`] returns the parts that policies need: the number of members, the labels of the pods, their anti-affinity, and the limit
-//! of the budget. Each operator has a module that names its fields and defaults. `docs/operators.md`
-//! describes them for users.
+//! Each kind of custom resource has a [`Model`]. [`create`] returns the parts of the objects that policies need, with the facts of the
+//! map that the model states; every other fact is unknown. `docs/operators.md` describes the models for users.
 //!
 //! Some operators create pods without a StatefulSet. A StatefulSet with the same pods stands for them.
 
+mod advice;
 mod argo_events;
 mod ceph;
+mod cloud_native_pg;
 pub mod codes;
 pub mod copies;
 mod created;
 mod dragonfly;
 mod elasticsearch;
 mod etcd;
+mod facts;
 mod kafka;
 mod keda;
+mod labels;
+mod logic;
 mod mariadb;
+pub mod model;
 mod mongodb;
 mod mysql;
 mod not_judged;
 mod opensearch;
+mod owner;
 mod percona;
 mod postgresql;
 mod prometheus;
 mod rabbitmq;
+mod simple;
 mod victoriametrics;
 mod zookeeper;
+
+use std::sync::LazyLock;
 
 use serde_json::Value;
 use workload::kind::split_api_version;
 use workload::{FieldError, Node};
 
-pub use created::{Advice, Created, LOST_DATA};
+pub use advice::{Advice, NO_FIELD};
+pub use created::{Created, LOST_DATA};
+pub use facts::{Doubt, Refusal};
+pub use labels::Undecided;
+pub use model::Model;
 pub use not_judged::{is_deployer, not_judged, seems_stateful};
+pub use owner::owner_of_budget;
 
-/// Returns what an operator creates from a custom resource. The second argument has the custom resources of the namespace.
-type Create = fn(&Node<'_>, &[&Value]) -> Result<Vec<Created>, FieldError>;
+static MODELS: LazyLock<Vec<Model>> = LazyLock::new(|| {
+    let modules = [logic::models, simple::models];
+    modules.into_iter().flat_map(|models| models()).collect()
+});
 
-/// The API group and the kind of each custom resource that is judged.
-const OPERATORS: &[(&str, &str, Create)] = &[
-    ("acid.zalan.do", "postgresql", postgresql::zalando),
-    ("argoproj.io", "EventBus", argo_events::create),
-    ("ceph.rook.io", "CephCluster", ceph::create),
-    ("dragonflydb.io", "Dragonfly", dragonfly::create),
-    (
-        "elasticsearch.k8s.elastic.co",
-        "Elasticsearch",
-        elasticsearch::create,
-    ),
-    ("k8s.mariadb.com", "MariaDB", mariadb::create),
-    ("kafka.strimzi.io", "Kafka", kafka::cluster),
-    ("kafka.strimzi.io", "KafkaNodePool", kafka::pool),
-    ("keda.sh", "ScaledObject", keda::create),
-    ("mongodb.com", "MongoDB", mongodb::create),
-    (
-        "mongodbcommunity.mongodb.com",
-        "MongoDBCommunity",
-        mongodb::community,
-    ),
-    (
-        "monitoring.coreos.com",
-        "Alertmanager",
-        prometheus::alertmanager,
-    ),
-    (
-        "monitoring.coreos.com",
-        "Prometheus",
-        prometheus::prometheus,
-    ),
-    (
-        "monitoring.coreos.com",
-        "ThanosRuler",
-        prometheus::thanos_ruler,
-    ),
-    ("mysql.oracle.com", "InnoDBCluster", mysql::create),
-    ("ocs.openshift.io", "StorageCluster", ceph::storage_cluster),
-    (
-        "opensearch.opster.io",
-        "OpenSearchCluster",
-        opensearch::create,
-    ),
-    ("opensearch.org", "OpenSearchCluster", opensearch::create),
-    ("operator.etcd.io", "EtcdCluster", etcd::create),
-    (
-        "operator.victoriametrics.com",
-        "VLCluster",
-        victoriametrics::logs_cluster,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VLSingle",
-        victoriametrics::logs,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VMAlertmanager",
-        victoriametrics::alertmanager,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VMCluster",
-        victoriametrics::metrics_cluster,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VMSingle",
-        victoriametrics::metrics,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VTCluster",
-        victoriametrics::traces_cluster,
-    ),
-    (
-        "operator.victoriametrics.com",
-        "VTSingle",
-        victoriametrics::traces,
-    ),
-    ("postgresql.cnpg.io", "Cluster", postgresql::cloud_native),
-    (
-        "psmdb.percona.com",
-        "PerconaServerMongoDB",
-        percona::mongodb,
-    ),
-    ("pxc.percona.com", "PerconaXtraDBCluster", percona::xtradb),
-    ("rabbitmq.com", "RabbitmqCluster", rabbitmq::create),
-    (
-        "zookeeper.pravega.io",
-        "ZookeeperCluster",
-        zookeeper::create,
-    ),
-];
+/// Returns the models of all custom resources that are judged.
+pub fn models() -> &'static [Model] {
+    &MODELS
+}
 
-fn operator(group: &str, kind: &str) -> Option<Create> {
-    let mut operators = OPERATORS.iter();
-    operators
-        .find(|(of, name, _)| (*of, *name) == (group, kind))
-        .map(|(_, _, create)| *create)
+/// Returns the model of a kind of custom resource.
+pub fn model(group: &str, kind: &str) -> Option<&'static Model> {
+    // Most objects are of Kubernetes itself, whose oldest groups have no dot.
+    if !group.contains('.') {
+        return None;
+    }
+    let mut all = models().iter();
+    all.find(|model| (model.kind, model.group) == (kind, group))
 }
 
 /// Returns whether [`create`] knows custom resources of this kind.
 pub fn is_known(group: &str, kind: &str) -> bool {
-    operator(group, kind).is_some()
+    model(group, kind).is_some()
 }
 
 /// Returns whether custom resources of this kind are systems. The others only change one, such as an autoscaler.
@@ -163,8 +92,8 @@ pub fn is_configuration(object: &Value) -> bool {
 pub fn create(resource: &Value, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let node = Node::root(resource);
     let (group, _) = split_api_version(node.text_at("apiVersion")?).unwrap_or_default();
-    match operator(group, node.text_at("kind")?) {
-        Some(create) => create(&node, others),
+    match model(group, node.text_at("kind")?) {
+        Some(model) => model.run(&node, others),
         None => Ok(Vec::new()),
     }
 }

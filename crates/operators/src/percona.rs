@@ -185,6 +185,7 @@ fn more_members(set: &Node<'_>, data: i64, arbiters: i64) -> Advice {
     Advice {
         codes: TOO_MANY_EVICTIONS,
         path,
+        is_in_parent: false,
         text: changes.join(", and "),
         edits,
         may_be_right: false,

@@ -33,6 +33,7 @@ pub mod response;
 pub mod rule;
 pub mod scope;
 pub mod settings;
+pub mod stand_in;
 mod static_pod;
 
 use std::cell::RefCell;

@@ -9,8 +9,8 @@ use workload::member::Members;
 use workload::selector::{Answer, Labels};
 use workload::{FieldError, Node, glob};
 
-use crate::Namespace;
 use crate::settings::{CommonSettings, Declarations};
+use crate::{Namespace, stand_in};
 
 /// The source of a [`Quorum`]'s model.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -188,7 +188,11 @@ pub(crate) fn of(
     namespace: &Namespace<'_>,
     recognised: &Recognised,
 ) -> Result<Quorum, FieldError> {
-    let read = || read(set, shared, namespace, recognised);
+    let read = || {
+        let quorum = read(set, shared, namespace, recognised)?;
+        let group = stand_in::voters(set)?.or(quorum.group);
+        Ok(Quorum { group, ..quorum })
+    };
     let is_default = shared.systems.is_empty()
         && shared.declarations == Declarations::Trust
         && shared.unknown == Model::None

@@ -344,7 +344,8 @@ impl Checker {
 
         let mut systems: Vec<System> = systems.into_iter().flatten().collect();
         systems.extend(systems::custom_resources(applied, &systems));
-        let notes = applied.unreadable().chain(applied.duplicates()).collect();
+        let notes = applied.unreadable().chain(applied.doubts());
+        let notes = notes.chain(applied.duplicates()).collect();
 
         let mut reports = vec![Report {
             notes,

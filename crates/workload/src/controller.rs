@@ -16,6 +16,11 @@ const GIVEN: [&str; 5] = [
     "batch.kubernetes.io/job-name",
 ];
 
+/// The groups and kinds of controllers that have no subresource `scale`, and whose pods drains evict. Source for the second:
+/// `packaging/install/cluster-operator/042-Crd-strimzipodset.yaml` of Strimzi.
+pub const WITHOUT_SCALE: [(&str, &str); 2] =
+    [("batch", "Job"), ("core.strimzi.io", "StrimziPodSet")];
+
 /// The controller of a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Controller<'a> {

@@ -171,6 +171,10 @@ pub mod codes {
     pub const NO_ANTI_AFFINITY: &str = findings::no_anti_affinity::RULE.code;
     /// See `findings/only_preferred.md`.
     pub const ONLY_PREFERRED: &str = findings::only_preferred::RULE.code;
+    /// See `findings/zone_majority.md`.
+    pub const ZONE_MAJORITY: &str = findings::zone_majority::RULE.code;
+    /// See `findings/zone_pinned.md`.
+    pub const ZONE_PINNED: &str = findings::zone_pinned::RULE.code;
 }
 
 #[cfg(test)]

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use policy::cluster::{DAEMON_SETS, DEPLOYMENTS, DISRUPTION_BUDGETS, PODS, STATEFUL_SETS};
-use policy::{Ensembles, Quorum, Review, RuleError, quorum};
+use policy::{Ensembles, Quorum, Review, RuleError, quorum, stand_in};
 use serde_json::Value;
 use workload::by_label::ByLabel;
-use workload::controller::Controller;
+use workload::controller::{Controller, WITHOUT_SCALE};
 use workload::kind::split_api_version;
 use workload::member::{Members, TOPOLOGY};
 use workload::named::Named;
@@ -32,18 +32,15 @@ pub(crate) struct StatefulSet {
     pub(crate) selector: Value,
     /// Its own labels, not those of its pods.
     labels: Labels,
+    /// The kind of the controller that it stands for, if that has no subresource `scale`.
+    without_scale: Option<String>,
 }
-
-/// The label by which Strimzi marks the pods of a `StrimziPodSet`. This controller has no subresource `scale`:
-/// `packaging/install/cluster-operator/042-Crd-strimzipodset.yaml` of Strimzi.
-const WITHOUT_SCALE: (&str, &str) = ("strimzi.io/controller", "strimzipodset");
 
 impl StatefulSet {
     /// Returns the controller that this `StatefulSet` stands for, if it has no subresource `scale`.
     pub(crate) fn unscalable(&self) -> Option<String> {
-        let (key, value) = WITHOUT_SCALE;
-        let is_marked = self.members.labels.value(key) == Some(value);
-        is_marked.then(|| format!("StrimziPodSet {}", self.members.name))
+        let kind = self.without_scale.as_ref()?;
+        Some(format!("{kind} {}", self.members.name))
     }
 
     /// Reads the `StatefulSet` at `object`.
@@ -64,6 +61,7 @@ impl StatefulSet {
                 .cloned()
                 .unwrap_or_default(),
             labels: Labels::new(&object.string_map_at("metadata.labels")?),
+            without_scale: stand_in::controller_without_scale(object)?.map(str::to_owned),
             members,
         })
     }
@@ -130,7 +128,7 @@ impl OtherPods {
         let owner = owners.iter().find(is_controller)?;
         let (group, _) = split_api_version(owner.text_at("apiVersion").ok()?)?;
         let kind = (group, owner.text_at("kind").ok()?);
-        let (_, kind) = UNSCALABLE_CONTROLLERS.into_iter().find(|it| *it == kind)?;
+        let (_, kind) = WITHOUT_SCALE.into_iter().find(|it| *it == kind)?;
 
         let pods = Self::read(pod, kind, "metadata.labels", Owner::UnscalableAndEvicted).ok()?;
         Some(Self {
@@ -159,9 +157,6 @@ impl OtherPods {
 }
 
 const JOB: &str = "Job";
-/// The groups and kinds of controllers that have no subresource `scale`, and whose pods drains evict.
-const UNSCALABLE_CONTROLLERS: [(&str, &str); 2] =
-    [("batch", JOB), ("core.strimzi.io", "StrimziPodSet")];
 
 /// The kind of a static pod in texts.
 const STATIC_POD: &str = "static Pod";

@@ -137,6 +137,8 @@ pub mod codes {
     pub const UNCOVERED_MEMBERS: &str = findings::uncovered_members::RULE.code;
     /// See `findings/overlapping_budgets.md`.
     pub const OVERLAPPING_BUDGETS: &str = findings::overlapping_budgets::RULE.code;
+    /// See `findings/update_loses_quorum.md`.
+    pub const UPDATE_LOSES_QUORUM: &str = findings::update_loses_quorum::RULE.code;
 }
 
 #[cfg(test)]

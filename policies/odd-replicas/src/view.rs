@@ -5,7 +5,7 @@ use std::sync::Arc;
 use policy::cluster::AUTOSCALERS;
 use policy::ensemble::Ensembles;
 use policy::quorum::{ENSEMBLE, ensemble};
-use policy::{Level, Review, RuleError};
+use policy::{Level, Review, RuleError, stand_in};
 use workload::member::Members;
 use workload::{FieldError, Node, Path};
 
@@ -74,6 +74,11 @@ impl OddReplicas {
         }
         count.now += count.elsewhere;
         count.before = before.map(|before| before + count.elsewhere);
+        if let (Some(voters), Some(quorum)) = (stand_in::voters(&review.object)?, &mut count.quorum)
+        {
+            // These members vote on all data, and the others do not count.
+            (count.now, quorum.group) = (voters, None);
+        }
         count.autoscaled = !self.is_sound(&count) && is_autoscaled(review, &set.name);
         count.is_open = count.autoscaled && set.replicas == 1;
         count.is_listed =

@@ -60,6 +60,14 @@ impl Rules for Probes {
     }
 }
 
+/// The codes of findings that other crates treat in a special way.
+pub mod codes {
+    use crate::findings;
+
+    /// See `findings/start_deadlock.md`.
+    pub const START_DEADLOCK: &str = findings::start_deadlock::RULE.code;
+}
+
 #[cfg(test)]
 mod tests {
     use policy::Configured;

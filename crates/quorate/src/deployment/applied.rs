@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use cluster::{Cluster, DEFAULT_NAMESPACE};
 use foldhash::HashSet;
+use operators::model::PLACEMENT;
 use policy::cluster::Listed;
 use policy::request::Kind;
-use policy::{LookupError, ObjectRef, Request};
+use policy::{Fact, LookupError, ObjectRef, Request};
 use serde_json::Value;
 use sources::{Note, NoteKind, Object};
+use workload::Path;
 use workload::kind::split_api_version;
 
 use crate::deployment::created::{self, CreatedObjects, Policies};
@@ -167,6 +169,49 @@ impl Applied {
             );
             Some(self.note(*position, "", NoteKind::Duplicate, message))
         })
+    }
+
+    /// Returns the position of the custom resource that has the fields of the created object at `position`, or of its parent.
+    pub(crate) fn resource(&self, position: usize, is_in_parent: bool) -> usize {
+        let parent = self.created.get(position).filter(|_| is_in_parent);
+        let parent = parent.and_then(|(_, created)| {
+            self.find(&ObjectRef {
+                namespace: self.identities[position].namespace.clone(),
+                ..created.parent.clone()?
+            })
+        });
+        parent.unwrap_or_else(|| self.created.source(position))
+    }
+
+    /// Returns a note for each field of a custom resource that makes some facts unknown.
+    pub(crate) fn doubts(&self) -> Vec<Note> {
+        let mut notes = BTreeMap::new();
+        for position in self.created.positions() {
+            let Some((_, created)) = self.created.get(position) else {
+                continue;
+            };
+            let mut add = |is_in_parent, path: Path, reason: &str, facts: &[Fact]| {
+                let (resource, pointer) = (self.resource(position, is_in_parent), path.pointer());
+                let names: Vec<_> = facts.iter().map(|fact| fact.name()).collect();
+                let message = format!("{reason}; facts that are not known: {}", names.join(", "));
+                let note = self.note(resource, &pointer, NoteKind::NotJudged, message.clone());
+                notes.insert((resource, pointer, message), note);
+            };
+
+            for doubt in &created.doubts {
+                add(doubt.is_in_parent, doubt.path, &doubt.reason, &doubt.facts);
+            }
+            for rule in &created.undecided {
+                let path = created.source(rule.path).unwrap_or_default();
+                add(
+                    created.holder(rule.path).is_some(),
+                    path,
+                    &rule.reason,
+                    PLACEMENT,
+                );
+            }
+        }
+        notes.into_values().collect()
     }
 
     /// Returns a note for each custom resource that cannot be read.

@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
 use operators::Created;
-use operators::codes::MALFORMED;
+use operators::codes::{CACHE_WITHOUT_ROOM, HEAP_WITHOUT_ROOM, MALFORMED, START_DEADLOCK};
 use policy::cluster::Listed;
 use policy::request::Kind;
-use policy::{Finding, Judge, LookupError, ObjectRef, Request};
+use policy::{Finding, Judge, LookupError, ObjectRef, Request, Response};
 use serde_json::Value;
 use sources::Object;
 use workload::complete::complete_in_place;
@@ -19,6 +19,7 @@ use workload::kind::split_api_version;
 use workload::{FieldError, Node, Path};
 
 use crate::deployment::environment::has_operator;
+use crate::deployment::selectors::{self, is_budget, namespace};
 use crate::model::diagnostic::CHECKER;
 
 /// The policies that judge what operators create. Operators decide the rest of the pods themselves.
@@ -27,6 +28,12 @@ const POLICIES: [&str; 4] = [
     "disruption-budget",
     "odd-replicas",
     "persistent-data",
+];
+
+/// The policies of which only some findings count, because a custom resource sets only the order of starts and the memory.
+const IN_PART: [(&str, &[&str]); 2] = [
+    ("probes", &[START_DEADLOCK]),
+    ("resource-limits", &[HEAP_WITHOUT_ROOM, CACHE_WITHOUT_ROOM]),
 ];
 
 /// The policies of the checker, with their names.
@@ -41,6 +48,10 @@ pub(crate) struct CreatedObjects {
     created: Vec<(usize, Created)>,
     /// The positions of objects in the inputs that operators have created: the output of `kubectl get` has them.
     existing: HashSet<usize>,
+    /// The positions in `created` of the objects that the inputs have, too.
+    exported: HashSet<usize>,
+    /// The positions of the budgets that may select created pods, by a label that no model knows.
+    undecided: HashSet<usize>,
     /// The positions of custom resources that cannot be read, each with the field.
     pub(crate) unreadable: Vec<(usize, FieldError)>,
 }
@@ -69,7 +80,7 @@ pub(crate) fn add(
     let builtin: HashMap<_, _> = builtin
         .map(|(position, object)| (key(object), position))
         .collect();
-    let mut added = Vec::new();
+    let (mut added, mut modelled) = (Vec::new(), HashSet::new());
     for (position, object) in objects
         .iter()
         .enumerate()
@@ -101,23 +112,41 @@ pub(crate) fn add(
                 .push((position, FieldError::new(&name, problem)));
             continue;
         }
-        for mut created in created {
+        if created.iter().any(Created::is_set) {
+            modelled.insert((namespace(object), object.identity.spoken()));
+        }
+        for created in created {
             let new = object_of(&created.object, object);
             if let Some(existing) = builtin.get(&key(&new)) {
-                if !is_owned_by(&values[*existing], &object.identity) {
+                let value = &values[*existing];
+                let owner = operators::owner_of_budget(value);
+                if !is_owned_by(value, &object.identity) && owner != Some(object.identity.spoken())
+                {
                     // The user wrote an object of this name, and the operator does not replace it.
                     continue;
                 }
                 all.existing.insert(*existing);
+                all.exported.insert(all.created.len());
             }
-            complete_in_place(new.group(), &new.identity.kind, &mut created.object);
-            added.push((new, Arc::new(created.object.clone())));
+            added.push(Arc::new(new));
             all.created.push((position, created));
         }
     }
-    for (object, value) in added {
-        objects.push(Arc::new(object));
-        values.push(value);
+
+    for (position, budget) in objects.iter().enumerate().filter(|(_, it)| is_budget(it)) {
+        let owner = operators::owner_of_budget(&values[position]);
+        if owner.is_some_and(|owner| modelled.contains(&(namespace(budget), owner))) {
+            // The budgets of the model stand for all that the operator has, whatever their names are.
+            Arc::make_mut(&mut values[position])["spec"] = serde_json::json!({});
+            all.existing.insert(position);
+        }
+    }
+
+    all.undecided = selectors::decide(objects, values, &mut all.created);
+    for (object, (_, created)) in added.into_iter().zip(&mut all.created) {
+        complete_in_place(object.group(), &object.identity.kind, &mut created.object);
+        values.push(Arc::new(created.object.clone()));
+        objects.push(object);
     }
     all
 }
@@ -144,9 +173,16 @@ fn readable(
             kind: text("kind"),
         };
         let request = Request::create(kind, Some(DEFAULT_NAMESPACE), CHECKER, &object.object);
-        let policies = policies.iter().filter(|(name, _)| POLICIES.contains(name));
-        let mut findings =
-            policies.flat_map(|(_, policy)| policy.evaluate(&request, &Alone).findings);
+        let resources = Path::fields("spec.template.spec.containers")
+            .index(0)
+            .field("resources");
+        let mut findings = policies.iter().flat_map(|(name, policy)| {
+            let is_whole = POLICIES.contains(name);
+            let is_asked = is_whole || *name == "resource-limits";
+            let findings = is_asked.then(|| policy.evaluate(&request, &Alone).findings);
+            let findings = findings.into_iter().flatten();
+            findings.filter(move |finding| is_whole || finding.path.is_within(resources))
+        });
         // The annotations of Quorate are the user's own.
         let is_found = |finding: &Finding| {
             finding.code == MALFORMED
@@ -242,14 +278,6 @@ fn key(object: &Object) -> (String, String, Option<String>) {
     )
 }
 
-fn namespace(object: &Object) -> &str {
-    object
-        .identity
-        .namespace
-        .as_deref()
-        .unwrap_or(DEFAULT_NAMESPACE)
-}
-
 impl CreatedObjects {
     /// Returns whether operators create nothing.
     pub(crate) fn is_empty(&self) -> bool {
@@ -274,14 +302,39 @@ impl CreatedObjects {
     /// Returns whether `policy` judges the object at `position`. For an object that an operator has created, the findings of some
     /// policies are those about the custom resource.
     pub(crate) fn is_judged_by(&self, position: usize, policy: &str) -> bool {
-        let concerns_created = POLICIES.contains(&policy);
+        let is_whole = POLICIES.contains(&policy);
         match self.get(position) {
+            Some((_, created)) if is_whole => !(created.checks_count && policy == "odd-replicas"),
+            // The real StatefulSet shows its probes and its memory better.
             Some((_, created)) => {
-                // If some members have no vote, their total says nothing.
-                let needs_no_count = created.checks_count || created.voters.is_some();
-                concerns_created && !(needs_no_count && policy == "odd-replicas")
+                created.is_set()
+                    && !self.exported.contains(&(position - self.first))
+                    && IN_PART.iter().any(|(name, _)| *name == policy)
             }
-            None => !(concerns_created && self.exists(position)),
+            None if self.undecided.contains(&position) => policy != "disruption-budget",
+            None => !(is_whole && self.exists(position)),
         }
+    }
+
+    /// Returns the part of the response of `policy` that is true for the real objects of an operator.
+    pub(crate) fn narrow(&self, position: usize, policy: &str, mut response: Response) -> Response {
+        let in_part = IN_PART.iter().find(|(name, _)| *name == policy);
+        let Some((_, codes)) = in_part.filter(|_| self.get(position).is_some()) else {
+            return response;
+        };
+
+        // Operators replace the default heap of an image.
+        let is_true = |it: &Finding| codes.contains(&it.code) && it.facts["isDefault"] != true;
+        response.findings.retain(is_true);
+        Response {
+            findings: response.findings,
+            explanations: response.explanations,
+            ..Response::default()
+        }
+    }
+
+    /// Returns the positions of the created objects.
+    pub(crate) fn positions(&self) -> std::ops::Range<usize> {
+        self.first..self.first + self.created.len()
     }
 }

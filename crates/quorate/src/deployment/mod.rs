@@ -10,4 +10,5 @@ pub(crate) mod limit_range;
 pub(crate) mod old_objects;
 pub(crate) mod placeholder;
 pub(crate) mod scope;
+mod selectors;
 pub(crate) mod systems;

@@ -10,7 +10,7 @@ use cluster::DEFAULT_NAMESPACE;
 use foldhash::{HashMap, HashSet};
 use policy::cluster::{DEPLOYMENTS, DISRUPTION_BUDGETS, PODS};
 use policy::inspect::Inspector;
-use policy::{Namespace, ObjectRef, RuleError, SettingsError};
+use policy::{Fact, Namespace, ObjectRef, RuleError, SettingsError};
 use serde_json::{Map, Value};
 use workload::by_label::ByLabel;
 use workload::catalogue::{Model, SYSTEMS};
@@ -257,7 +257,8 @@ impl Group {
         let mut seen = HashSet::default();
         for &position in &self.positions {
             let exported = existing.get(&applied.identities[position]).copied();
-            let own = [applied.created.source(position)]
+            let own = [false, true]
+                .map(|is_in_parent| applied.resource(position, is_in_parent))
                 .into_iter()
                 .chain(exported);
             written.extend(own.filter(|position| seen.insert(*position)));
@@ -274,10 +275,17 @@ impl Group {
             }
         }
 
+        let created = system.workloads.iter();
+        let mut created = created.filter_map(|position| applied.created.get(*position));
+        system.voters = created.clone().find_map(|(_, set)| set.voters);
+        let is_counted = !created.any(|(_, set)| set.doubts_fact(Fact::Running));
+
         if let Some(ensemble) = self.ensemble {
             system.system = ensemble.system;
             system.votes = ensemble.votes;
-            system.members = ensemble.members.filter(|_| self.unread.is_none());
+            system.members = ensemble
+                .members
+                .filter(|_| self.unread.is_none() && is_counted);
             system.services = ensemble.services;
         }
         (system.status, system.reason) = match self.unread {
@@ -396,7 +404,10 @@ const CHARTS: [&str; 4] = [
     "/spec/chart",
 ];
 
-/// Returns the system that a custom resource stands for.
+/// The reason why a custom resource with a model is not judged.
+const NO_MEMBERS: &str = "Quorate finds no members that the operator runs for it";
+
+/// Returns the system that a custom resource stands for, if no model has created its members.
 fn custom_resource(applied: &Applied, position: usize) -> Option<System> {
     let (group, kind) = (
         applied.objects[position].group(),
@@ -433,14 +444,13 @@ fn custom_resource(applied: &Applied, position: usize) -> Option<System> {
     let not_deployed = deploys.and_then(|deploys| deploys.as_ref().err()).cloned();
     system.reason = not_deployed
         .or_else(|| how.map(str::to_owned))
-        .or(unreadable);
+        .or(unreadable)
+        .or_else(|| Some(NO_MEMBERS.to_owned()));
     system.is_source = operators::is_deployer(group, kind);
     let chart = CHARTS
         .iter()
         .find_map(|pointer| value.pointer(pointer)?.as_str());
     system.chart = chart.filter(|_| system.is_source).map(str::to_owned);
-    if system.reason.is_some() {
-        system.status = Status::NotJudged;
-    }
+    system.status = Status::NotJudged;
     Some(system)
 }

@@ -1,6 +1,7 @@
-//! The findings that need no policy: removed API versions, annotations without effect, and standbys that do not exist.
+//! The findings that need no policy: removed API versions, annotations without effect, and values that stop an operator.
 
 use cluster::resources::removed;
+use operators::Refusal;
 use policy::quorum::{ENSEMBLE, QUORUM};
 use policy::{Level, ObjectRef};
 use sources::Annotation;
@@ -91,6 +92,27 @@ pub(crate) fn too_few_standbys(applied: &Applied, position: usize) -> Option<Dia
         advice: copies.fix,
         ..Diagnostic::error("too-few-standbys", object.clone(), &path, place, message)
     })
+}
+
+/// Returns the findings that the operator stops before it creates the object at `position`.
+pub(crate) fn refusals(applied: &Applied, position: usize) -> Vec<Diagnostic> {
+    let Some((resource, created)) = applied.created.get(position) else {
+        return Vec::new();
+    };
+    let (manifest, object) = (&applied.objects[*resource], &applied.identities[*resource]);
+
+    let finding = |refusal: &Refusal| {
+        let (path, message) = (refusal.advice.path.pointer(), refusal.reason.clone());
+        let place = manifest.place(&path);
+        Diagnostic {
+            why: "the operator stops with an error: a new cluster never starts, and a running one gets no more changes".to_owned(),
+            advice: refusal.advice.text.clone(),
+            edits: refusal.advice.edits.clone(),
+            document: manifest.document(),
+            ..Diagnostic::error("operator-refuses", object.clone(), &path, place, message)
+        }
+    };
+    created.refusals.iter().map(finding).collect()
 }
 
 /// Returns the finding that an annotation has no effect, because of a typo or a wrong place.

@@ -16,7 +16,7 @@ use crate::deployment::old_objects::OldObjects;
 use crate::deployment::placeholder;
 use crate::deployment::scope::{Treatment, treatment};
 use crate::judge::foreign::Foreign;
-use crate::judge::own_findings::{removed_api_version, too_few_standbys};
+use crate::judge::own_findings::{refusals, removed_api_version, too_few_standbys};
 use crate::judge::translate;
 use crate::model::diagnostic::{Diagnostic, Hidden};
 use crate::model::report::Report;
@@ -76,7 +76,10 @@ impl PolicyRun<'_> {
         for (name, policy) in self.policies {
             for object in &mut objects {
                 let is_judged = self.applied.created.is_judged_by(object.position, name);
-                let mut response = is_judged.then(|| self.evaluate(&**policy, object));
+                let mut response = is_judged.then(|| {
+                    let response = self.evaluate(&**policy, object);
+                    self.applied.created.narrow(object.position, name, response)
+                });
                 let stated = response.iter_mut().flat_map(|own| own.statements.drain(..));
                 statements.extend(stated.map(|statement| (object.position, statement)));
                 object.responses.push(response);
@@ -88,7 +91,12 @@ impl PolicyRun<'_> {
             .flat_map(|position| {
                 [removed_api_version, too_few_standbys].map(|find| find(self.applied, *position))
             })
-            .flatten();
+            .flatten()
+            .chain(
+                positions
+                    .iter()
+                    .flat_map(|position| refusals(self.applied, *position)),
+            );
         let mut reports = vec![Report {
             diagnostics: own.collect(),
             ..Report::default()

@@ -7,12 +7,14 @@ use std::borrow::Cow;
 
 use cluster::DEFAULT_NAMESPACE;
 use operators::codes::{
-    MALFORMED, MAY_LOSE_QUORUM, MISSING_BUDGET, NO_ANTI_AFFINITY, ONLY_PREFERRED,
-    OVERLAPPING_BUDGETS, UNCOVERED_MEMBERS,
+    BLOCKS_DRAINS, EVEN_MEMBERS, MALFORMED, MAY_LOSE_QUORUM, MISSING_BUDGET, NO_ANTI_AFFINITY,
+    ONLY_PREFERRED, OVERLAPPING_BUDGETS, TOO_FEW_MEMBERS, UNCOVERED_MEMBERS, UPDATE_LOSES_QUORUM,
+    ZONE_MAJORITY,
 };
-use operators::{Created, LOST_DATA};
+use operators::{Created, LOST_DATA, NO_FIELD};
+use policy::cluster::DISRUPTION_BUDGETS;
 use policy::quorum::majority;
-use policy::{Explanations, Finding, Level, ObjectRef};
+use policy::{Explanations, Fact, Finding, Level, ObjectRef};
 use serde_json::Value;
 use sources::Object;
 use workload::edit::{Edit, instruction};
@@ -24,12 +26,14 @@ use crate::judge::immutable::steps;
 use crate::model::diagnostic::{Diagnostic, Hidden};
 
 /// The codes of findings that give the majority of all members as their reason.
-const MAJORITY: [&str; 5] = [
+const MAJORITY: [&str; 7] = [
     MISSING_BUDGET,
     MAY_LOSE_QUORUM,
     UNCOVERED_MEMBERS,
+    UPDATE_LOSES_QUORUM,
     NO_ANTI_AFFINITY,
     ONLY_PREFERRED,
+    ZONE_MAJORITY,
 ];
 
 /// Returns a finding of a policy about the object at `judged` as the user should see it. `None` if it is no news to the user.
@@ -40,7 +44,7 @@ pub(crate) fn diagnostic(
     finding: Finding,
     explanations: Explanations,
 ) -> Option<Diagnostic> {
-    let (position, finding) = as_written(applied, judged, finding)?;
+    let (position, finding) = as_written(applied, judged, policy, finding)?;
     let written = &applied.objects[position];
     if finding.creates.is_some() && written.has_unknown_neighbours() {
         // The missing part may have the object.
@@ -138,29 +142,75 @@ fn leave_namespace_open(created: &mut Value) {
 }
 
 /// Returns a finding about the object at `judged` as one about the object that the user wrote, with its position.
-fn as_written(applied: &Applied, judged: usize, finding: Finding) -> Option<(usize, Finding)> {
+fn as_written(
+    applied: &Applied,
+    judged: usize,
+    policy: &str,
+    mut finding: Finding,
+) -> Option<(usize, Finding)> {
     let created = &applied.created;
-    if created.is_empty() {
-        return Some((judged, finding));
-    }
     let target = finding
         .object
         .as_ref()
         .map_or(Some(judged), |other| applied.find(other));
+    let concerned = [Some(judged), target].map(|position| Some(&created.get(position?)?.1));
+    let mut concerned = concerned.into_iter().flatten();
+    if concerned
+        .clone()
+        .any(|it| it.is_in_doubt(policy, finding.code))
+    {
+        return None;
+    }
+    if let Some(voters) = concerned.find_map(|it| it.voters)
+        && (MAJORITY.contains(&finding.code) || finding.together.is_some())
+    {
+        finding.why = format!(
+            "only {voters} members vote, and {} of these must run",
+            majority(voters)
+        );
+    }
+
     let is_overlapping = finding.code == OVERLAPPING_BUDGETS;
-    let finding = match target.and_then(|target| created.get(target)) {
+    let finding = match target.and_then(|target| Some((target, created.get(target)?))) {
         // The finding about the budget of the user says it better.
         Some(_) if is_overlapping => return None,
-        Some((source, created)) => {
+        Some((target, (source, created))) => {
             return Some((
                 *source,
-                at_source(finding, created, &Node::root(applied.value(*source)))?,
+                at_source(applied, target, created, policy, finding)?,
             ));
         }
-        None if is_overlapping => beside_operator(applied, finding, target),
-        None => finding,
+        None => match target.and_then(|target| owner(applied, target)) {
+            Some(owner) => of_operator(finding, &owner)?,
+            None if is_overlapping => beside_operator(applied, finding, target),
+            None => finding,
+        },
     };
     Some((created.source(judged), finding))
+}
+
+/// Returns the owner of the object at `position`, if it is a budget that an operator has written.
+pub(crate) fn owner(applied: &Applied, position: usize) -> Option<String> {
+    let is_budget = applied.identities[position].kind == DISRUPTION_BUDGETS.kind;
+    is_budget.then(|| operators::owner_of_budget(applied.value(position)))?
+}
+
+/// Returns the advice about a budget that an operator has written.
+pub(crate) fn ask_owner(owner: &str) -> String {
+    format!(
+        "the budget belongs to {owner}, so change it there; the operator undoes an edit of the budget itself"
+    )
+}
+
+/// Returns a finding about a budget that an operator without a model has written. `None` if only the operator can judge it.
+fn of_operator(mut finding: Finding, owner: &str) -> Option<Finding> {
+    // Operators choose their pods by role, and loosen a budget as soon as a node is cordoned.
+    if finding.level == Level::Warning || finding.code == BLOCKS_DRAINS {
+        return None;
+    }
+    finding.advice = ask_owner(owner);
+    finding.edits.clear();
+    Some(finding)
 }
 
 /// Returns the finding that a budget of the user selects the same pods as another one. If that is the budget of an operator, only the
@@ -195,11 +245,25 @@ fn beside_operator(applied: &Applied, mut finding: Finding, target: Option<usize
     finding
 }
 
-/// Returns a finding about a created object as one about the custom resource that it comes from.
-fn at_source(mut finding: Finding, created: &Created, resource: &Node<'_>) -> Option<Finding> {
-    let is_set = |path: Path| resource.follow(path).is_ok_and(|node| node.is_present());
-    let path = created.source(finding.path);
-    if finding.code == ONLY_PREFERRED && !path.is_some_and(is_set) {
+/// Returns a finding about the created object at `position` as one about the custom resource that it comes from.
+fn at_source(
+    applied: &Applied,
+    position: usize,
+    created: &Created,
+    policy: &str,
+    mut finding: Finding,
+) -> Option<Finding> {
+    let has_field = |is_in_parent, path: Path| {
+        let resource = Node::root(applied.value(applied.resource(position, is_in_parent)));
+        resource.follow(path).is_ok_and(|node| node.is_present())
+    };
+    let (path, mut is_in_parent) = (
+        created.source(finding.path),
+        created.holder(finding.path).is_some(),
+    );
+    let is_written = path.is_some_and(|path| has_field(is_in_parent, path));
+
+    if finding.code == ONLY_PREFERRED && !is_written {
         // The preference is the operator's own. It is enough for members that do not vote.
         if finding.level == Level::Warning {
             return None;
@@ -208,39 +272,46 @@ fn at_source(mut finding: Finding, created: &Created, resource: &Node<'_>) -> Op
         finding.reason =
             "the operator only prefers different nodes: the scheduler may still put several members on one node".into();
     }
-
-    if created
-        .object
-        .get("kind")
-        .is_some_and(|kind| kind == "PodDisruptionBudget")
-        && !path.is_some_and(is_set)
-    {
+    if applied.identities[position].kind == DISRUPTION_BUDGETS.kind && !is_written {
         // No field of the custom resource shows that there is a budget at all.
         finding.doubt = "the operator creates this PodDisruptionBudget".into();
-    }
-    if let Some(voters) = created.voters.filter(|_| MAJORITY.contains(&finding.code)) {
-        finding.why = format!(
-            "only {voters} members vote, and {} of these must run",
-            majority(voters)
-        );
     }
     if LOST_DATA.contains(&finding.code) {
         finding.reason = "the data of each member is deleted with its pod".into();
     }
 
-    finding.object = None;
     if let Some(advice) = created.advice(finding.code) {
-        finding.path = advice.path;
+        (finding.path, is_in_parent) = (advice.path, advice.is_in_parent);
         finding.advice.clone_from(&advice.text);
         finding.edits.clone_from(&advice.edits);
         finding.creates = None;
         if advice.may_be_right {
             finding.level = Level::Warning;
         }
-        return Some(finding);
+    } else {
+        if let Some(edit) = finding.edits.first() {
+            is_in_parent = created.holder(edit.path()).is_some();
+        }
+        finding.path = path.unwrap_or_else(|| Path::fields("spec"));
+        move_edits(&mut finding, created, policy, |path| {
+            has_field(is_in_parent, path)
+        });
     }
 
-    finding.path = path.unwrap_or_else(|| Path::fields("spec"));
+    finding.advice += &created.after_change();
+    finding.object =
+        is_in_parent.then(|| applied.identities[applied.resource(position, true)].clone());
+    Some(finding)
+}
+
+/// Turns the edits of a created object into those of its custom resource, and the advice with them.
+fn move_edits(
+    finding: &mut Finding,
+    created: &Created,
+    policy: &str,
+    has_field: impl Fn(Path) -> bool,
+) {
+    let had_edits = !finding.edits.is_empty();
     let edits = finding.edits.iter().map(|edit| {
         let path = created.source(edit.path())?;
         Some(match edit {
@@ -252,16 +323,24 @@ fn at_source(mut finding: Finding, created: &Created, resource: &Node<'_>) -> Op
     finding.edits = edits.collect::<Option<Vec<_>>>().unwrap_or_default();
     finding
         .edits
-        .retain(|edit| !matches!(edit, Edit::Remove { path } if !is_set(*path)));
-    if !finding.edits.is_empty() {
-        finding.advice = finding
-            .edits
-            .iter()
-            .map(instruction)
-            .collect::<Vec<_>>()
-            .join(", and ");
+        .retain(|edit| !matches!(edit, Edit::Remove { path } if !has_field(*path)));
+
+    if created.voters.is_some() && [EVEN_MEMBERS, TOO_FEW_MEMBERS].contains(&finding.code) {
+        // The edit is about all members.
+        finding.edits.clear();
+        finding.advice = "give an odd number of members a vote, and at least 3".into();
+    } else if !finding.edits.is_empty() {
+        let instructions: Vec<_> = finding.edits.iter().map(instruction).collect();
+        finding.advice = instructions.join(", and ");
     } else if finding.creates.is_some() {
         finding.advice = "create this PodDisruptionBudget; the operator creates none".into();
+    } else if had_edits {
+        finding.advice = match policy {
+            "anti-affinity" if finding.code == ZONE_MAJORITY => {
+                created.advice_to_separate(Fact::PerZone)
+            }
+            "anti-affinity" => created.advice_to_separate(Fact::PerNode),
+            _ => NO_FIELD.to_owned(),
+        };
     }
-    Some(finding)
 }

@@ -1,6 +1,6 @@
 //! Collects the evidence about each system of an environment, and gives the system its rows.
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use policy::{Disruption, Fact, Level, ObjectRef, Statement};
 use serde_json::Value;
 use sources::{Fault, Note, NoteKind, Place};
@@ -11,7 +11,7 @@ use crate::config::settled::SettledFact;
 use crate::deployment::applied::Applied;
 use crate::map::facts::Facts;
 use crate::map::row::{Shape, missing};
-use crate::map::{around, causes, members, operator, small_cluster};
+use crate::map::{around, causes, created, members, small_cluster};
 use crate::model::diagnostic::Diagnostic;
 use crate::model::evidence::{Evidence, Source};
 use crate::model::report::Report;
@@ -35,10 +35,16 @@ pub(crate) fn add_rows(report: &mut Report, applied: &Applied, configured: &Conf
         findings.entry(finding.judged()).or_default().push(finding);
     }
 
+    // A doubt of a model is only about some facts.
+    let doubts: HashSet<String> = applied
+        .doubts()
+        .into_iter()
+        .map(|note| note.message)
+        .collect();
     let not_judged = report
         .notes
         .iter()
-        .filter(|note| note.kind == NoteKind::NotJudged);
+        .filter(|note| note.kind == NoteKind::NotJudged && !doubts.contains(&note.message));
     let gatherer = Gatherer {
         applied,
         configured,
@@ -143,12 +149,23 @@ impl Gatherer<'_> {
             let of_policies = of_policies.map(|(_, statement)| statement.clone());
             let own = match self.applied.created.get(workload) {
                 Some((_, set)) => {
-                    operator::trusted(set, system.members.unwrap_or(1), is_copied, of_policies)
+                    let members = system.members.unwrap_or(1);
+                    created::statements(
+                        self.applied,
+                        (workload, set),
+                        members,
+                        is_copied,
+                        of_policies,
+                    )
                 }
                 None => of_policies.collect(),
             };
-            all.extend(own.into_iter().map(|statement| (workload, statement)));
+            let own = own
+                .into_iter()
+                .map(|it| created::of_budget(self.applied, it));
+            all.extend(own.map(|statement| (workload, statement)));
         }
+        created::doubt(self.applied, &system.workloads, &mut all);
 
         all.extend(around::statements(
             system,
@@ -236,7 +253,10 @@ impl Gatherer<'_> {
         };
 
         let (position, path) = match position.map(|at| (at, applied.created.get(at))) {
-            Some((_, Some((resource, created)))) => (*resource, created.source(statement.path)),
+            Some((at, Some((_, created)))) => (
+                applied.resource(at, created.holder(statement.path).is_some()),
+                created.source(statement.path),
+            ),
             Some((position, None)) => (position, Some(statement.path)),
             None => (applied.created.source(workload), None),
         };

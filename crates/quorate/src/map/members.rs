@@ -1,6 +1,7 @@
 //! The statements that follow from the members of a system alone: their number, their votes, and the kind of their workload.
 
 use policy::cluster::PODS;
+use policy::quorum::majority;
 use policy::{Fact, Statement};
 use workload::controller::Controller;
 use workload::{Node, Path};
@@ -55,10 +56,22 @@ fn votes(system: &System, members: i64) -> Option<Statement> {
     }
 
     let needed = system.majority()?;
-    let reason = format!("the votes need {needed} of {members} members");
+    let (reason, fix) = match system.voters {
+        Some(voters) => (
+            format!(
+                "only {voters} of {members} members vote, and {} of these must run",
+                majority(voters)
+            ),
+            "give 3 members or more a vote",
+        ),
+        None => (
+            format!("the votes need {needed} of {members} members"),
+            "use 3 members or more",
+        ),
+    };
     let statement = Statement::number(Fact::Tolerated, members - needed, reason);
     Some(if needed == members {
-        statement.improved_by("use 3 members or more")
+        statement.improved_by(fix)
     } else {
         statement
     })

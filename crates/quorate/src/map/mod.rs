@@ -4,12 +4,12 @@
 
 mod around;
 pub(crate) mod causes;
+mod created;
 pub(crate) mod drains;
 mod facts;
 pub(crate) mod gather;
 mod members;
 pub(crate) mod nodes;
-mod operator;
 mod row;
 pub(crate) mod small_cluster;
 pub(crate) mod state;

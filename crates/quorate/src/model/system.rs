@@ -37,6 +37,8 @@ pub struct System {
     pub place: Place,
     /// Whether it is only something that may contain systems: a release, a chart, a kustomization or a file.
     pub(crate) is_source: bool,
+    /// The number of its members that vote, if its operator takes the vote from some.
+    pub(crate) voters: Option<i64>,
     /// The name of the chart that it installs.
     pub(crate) chart: Option<String>,
     /// The positions of its StatefulSets, or of its pods without one, among the objects of its environment.
@@ -99,6 +101,7 @@ impl System {
             members: None,
             place,
             is_source: true,
+            voters: None,
             chart: None,
             workloads: Vec::new(),
             sets: Vec::new(),
@@ -186,7 +189,8 @@ impl System {
             .system
             .and_then(catalogue::system)
             .and_then(|known| known.group);
-        Some(members - tolerance(group.map_or(members, |group| members.min(group.into()))))
+        let group = self.voters.or(group.map(i64::from));
+        Some(members - tolerance(group.map_or(members, |group| members.min(group))))
     }
 
     /// Returns the positions of the inputs that it comes from.

@@ -17,8 +17,8 @@ mod term_selects_some;
 mod term_unproven;
 mod unknown_domain;
 mod update_unseen;
-mod zone_majority;
-mod zone_pinned;
+pub(crate) mod zone_majority;
+pub(crate) mod zone_pinned;
 
 use policy::Rule;
 

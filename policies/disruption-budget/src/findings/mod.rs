@@ -13,7 +13,7 @@ mod only_primary_is_ready;
 pub(crate) mod overlapping_budgets;
 pub(crate) mod uncovered_members;
 mod undecided_selector;
-mod update_loses_quorum;
+pub(crate) mod update_loses_quorum;
 
 use policy::Rule;
 

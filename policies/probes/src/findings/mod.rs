@@ -17,7 +17,7 @@ pub(crate) mod ready_while_sealed;
 mod refused_command;
 mod refused_probe;
 mod short_startup;
-mod start_deadlock;
+pub(crate) mod start_deadlock;
 mod timeout_above_period;
 mod unknown_path;
 mod unknown_port;

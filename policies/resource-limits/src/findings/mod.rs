@@ -3,7 +3,7 @@
 mod above_max;
 mod above_pod;
 mod below_min;
-mod cache_without_room;
+pub(crate) mod cache_without_room;
 mod empty_pod_resources;
 pub(crate) mod heap_without_room;
 mod limit_below_min;

@@ -1,0 +1,146 @@
+//! The facts of the map that a model states about its StatefulSet. A fact that it does not state is unknown.
+//!
+//! The policies state the places of the members and their budgets. All paths here are those of the custom resource.
+
+use policy::{Fact, Statement, stand_in};
+use workload::Path;
+use workload::edit::Edit;
+
+use crate::advice::Advice;
+use crate::codes::{
+    BLOCKS_DRAINS, MISSING_BUDGET, UPDATE_LOSES_QUORUM, ZONE_MAJORITY, ZONE_PINNED,
+};
+use crate::created::Created;
+
+/// The condition of each fact that rests on the work of an operator.
+const OPERATOR_RUNS: &str = "the operator runs, and works like the version that Quorate knows";
+
+/// A field that makes some facts unknown.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Doubt {
+    /// The facts. They are unknown whatever a model or a policy states.
+    pub facts: Vec<Fact>,
+    /// The field.
+    pub path: Path,
+    /// Whether the field is in [`Created::parent`].
+    pub is_in_parent: bool,
+    /// The doubt in words.
+    pub reason: String,
+}
+
+impl Doubt {
+    /// Returns the doubt about a field that is set, and that the model does not read.
+    pub(crate) fn unread(path: Path, facts: &[Fact]) -> Self {
+        Self {
+            facts: facts.to_vec(),
+            path,
+            is_in_parent: false,
+            reason: format!("Quorate does not read {path}"),
+        }
+    }
+}
+
+/// A value that the API server accepts, but with which the operator stops working on the custom resource.
+#[derive(Debug, Clone)]
+pub struct Refusal {
+    /// The fault in words.
+    pub reason: String,
+    /// The field, and the right change.
+    pub advice: Advice,
+}
+
+impl Created {
+    /// Returns whether a doubt takes the proof from a finding of `policy` about this object.
+    pub fn is_in_doubt(&self, policy: &str, code: &str) -> bool {
+        use Fact::{Data, Evicted, PerNode, PerZone, Restarts, Running, Tolerated, Updated};
+
+        let rests_on: &[Fact] = match (policy, code) {
+            ("anti-affinity", ZONE_MAJORITY | ZONE_PINNED) => &[PerZone, Running, Tolerated],
+            ("anti-affinity", _) => &[PerNode, Running],
+            ("disruption-budget", UPDATE_LOSES_QUORUM) => &[Updated, Running, Tolerated],
+            ("disruption-budget", MISSING_BUDGET | BLOCKS_DRAINS) => &[Evicted, Running],
+            ("disruption-budget", _) => &[Evicted, Running, Tolerated],
+            ("odd-replicas", _) => &[Running, Tolerated],
+            ("persistent-data", _) => &[Data],
+            ("probes", _) => &[Restarts],
+            _ => &[Running],
+        };
+        rests_on.iter().any(|fact| self.doubts_fact(*fact))
+    }
+
+    /// Returns whether a doubt makes the fact unknown.
+    pub fn doubts_fact(&self, fact: Fact) -> bool {
+        self.doubts.iter().any(|doubt| doubt.facts.contains(&fact))
+    }
+
+    /// Adds a statement.
+    pub(crate) fn state(mut self, statement: Statement) -> Self {
+        self.statements.push(statement);
+        self
+    }
+
+    /// States that the work of the operator shows a fact.
+    pub(crate) fn shows(self, fact: Fact, reason: &str) -> Self {
+        self.state(Statement::shown(fact, reason).assuming(OPERATOR_RUNS))
+    }
+
+    /// States that the data outlives the pods, because of the field at `path`.
+    pub(crate) fn keeps_data(self, path: Path) -> Self {
+        let reason = "each member keeps its data in a volume of its own";
+        self.state(Statement::shown(Fact::Data, reason).at(path))
+    }
+
+    /// States that an update replaces one member of the whole ensemble at a time.
+    pub(crate) fn updates_in_turn(self, reason: &str) -> Self {
+        self.state(Statement::number(Fact::Updated, 1, reason).assuming(OPERATOR_RUNS))
+    }
+
+    /// States that Kubernetes updates the pods, by `spec.updateStrategy` of the StatefulSet.
+    pub(crate) fn rolls_as_stateful_set(mut self) -> Self {
+        self.is_rolled_by_kubernetes = true;
+        self
+    }
+
+    /// States that any one of `members`, which do not vote, can do the work of all.
+    pub(crate) fn takes_over(self, members: i64, reason: &str) -> Self {
+        if members < 2 {
+            return self;
+        }
+        self.state(Statement::number(Fact::Tolerated, members - 1, reason).assuming(OPERATOR_RUNS))
+    }
+
+    /// Says that only `voters` members of the ensemble vote. The rules take the worst case, in which these are the first to fail.
+    pub(crate) fn with_voters(mut self, voters: i64) -> Self {
+        self.voters = Some(voters);
+        self.mark(stand_in::VOTERS, &voters.to_string())
+    }
+
+    /// Says that a controller of this kind has the pods, and that it has no subresource `scale`.
+    pub(crate) fn without_scale(self, kind: &str) -> Self {
+        self.mark(stand_in::WITHOUT_SCALE, kind)
+    }
+
+    /// Makes `facts` unknown, because of the field at `path`.
+    pub(crate) fn doubt(mut self, facts: &[Fact], path: Path, reason: impl Into<String>) -> Self {
+        self.doubts.push(Doubt {
+            reason: reason.into(),
+            ..Doubt::unread(path, facts)
+        });
+        self
+    }
+
+    /// Says that the operator stops working on the custom resource, because of the field at `path`.
+    pub(crate) fn refused(
+        mut self,
+        path: Path,
+        reason: impl Into<String>,
+        advice: impl Into<String>,
+        edits: Vec<Edit>,
+    ) -> Self {
+        self.refusals.push(Refusal {
+            reason: reason.into(),
+            advice: Advice::new(&[], path, advice).with_edits(edits),
+        });
+        self
+    }
+}

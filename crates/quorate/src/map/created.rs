@@ -1,0 +1,123 @@
+//! The statements about the pods of an operator: those of its model, and those of the policies that the model has the fields for.
+
+use operators::Created;
+use operators::codes::MAY_LOSE_QUORUM;
+use policy::fact::State;
+use policy::{Disruption, Fact, Statement};
+use workload::Path;
+use workload::edit::one_line_yaml;
+
+use crate::deployment::applied::Applied;
+use crate::judge::translate::{ask_owner, owner};
+
+/// Returns the statements about the StatefulSet `set` at `position`, which an operator creates. `stated` are those of the policies.
+///
+/// `is_copied` is whether a new pod gets the data that it lacks from the other members.
+pub(super) fn statements(
+    applied: &Applied,
+    (position, set): (usize, &Created),
+    members: i64,
+    is_copied: bool,
+    stated: impl Iterator<Item = Statement>,
+) -> Vec<Statement> {
+    let resource = &applied.identities[applied.created.source(position)];
+    let of_model = set.statements.iter().map(|statement| {
+        let statement = statement.clone().in_object(Some(resource.clone()));
+        if is_copied && statement.fact == Fact::Data && statement.state == State::AtRisk {
+            statement.during(&[Disruption::FullRestart])
+        } else {
+            statement
+        }
+    });
+
+    let of_policies = stated.filter_map(|statement| match statement.fact {
+        Fact::PerNode | Fact::PerZone => Some(placement(set, members, statement)),
+        Fact::Evicted => Some(statement),
+        Fact::Updated => set.is_rolled_by_kubernetes.then_some(statement),
+        _ => None,
+    });
+    // A model knows better than a policy.
+    let is_open = |fact| {
+        !set.statements
+            .iter()
+            .any(|own| own.fact == fact && own.is_shown())
+    };
+    of_model
+        .chain(of_policies.filter(|statement| is_open(statement.fact)))
+        .collect()
+}
+
+/// Replaces the statements about each fact that a field of a custom resource makes unknown. Each has the position of its workload.
+pub(super) fn doubt(
+    applied: &Applied,
+    workloads: &[usize],
+    statements: &mut Vec<(usize, Statement)>,
+) {
+    let mut unknown = Vec::new();
+    for &position in workloads {
+        let doubts = applied.created.get(position).map(|(_, set)| &set.doubts);
+        for doubt in doubts.into_iter().flatten() {
+            statements.retain(|(_, statement)| !doubt.facts.contains(&statement.fact));
+
+            let resource = &applied.identities[applied.resource(position, doubt.is_in_parent)];
+            unknown.extend(doubt.facts.iter().map(|fact| {
+                let statement = Statement::unknown(*fact, &doubt.reason, "");
+                (
+                    position,
+                    statement.in_object(Some(resource.clone())).at(doubt.path),
+                )
+            }));
+        }
+    }
+    statements.append(&mut unknown);
+}
+
+/// Returns a statement about evictions with advice that fits, if an operator writes the budget that it names.
+pub(super) fn of_budget(applied: &Applied, mut statement: Statement) -> Statement {
+    let budget = statement.object.as_ref().and_then(|it| applied.find(it));
+    let Some(budget) = budget.filter(|_| statement.fact == Fact::Evicted) else {
+        return statement;
+    };
+
+    if let Some((_, created)) = applied.created.get(budget) {
+        statement.settle = match (
+            created.advice(MAY_LOSE_QUORUM),
+            created.source(statement.path),
+        ) {
+            (Some(advice), _) => advice.text.clone() + &created.after_change(),
+            (None, Some(_)) => statement.settle + &created.after_change(),
+            (None, None) => String::new(),
+        };
+    } else if let Some(owner) = owner(applied, budget) {
+        statement.settle = ask_owner(&owner);
+    }
+    statement
+}
+
+/// Returns a statement about the places of the members, with advice that fits the custom resource.
+fn placement(set: &Created, members: i64, mut statement: Statement) -> Statement {
+    let (fact, path) = (statement.fact, statement.path);
+    let terms = Path::fields("spec.template.spec.affinity.podAntiAffinity");
+    if set.only_prefers && statement.is_shown() && path.is_within(terms) {
+        let domain = if fact == Fact::PerZone {
+            "zones"
+        } else {
+            "nodes"
+        };
+        let reason =
+            format!("the operator only prefers different {domain}, so members may share one");
+        return Statement::number(fact, members, reason)
+            .improved_by(set.advice_to_separate(fact))
+            .at(path);
+    }
+
+    if statement.settle.is_empty() {
+        if let Some(rule) = set.undecided.iter().find(|rule| path.is_within(rule.path)) {
+            let labels = one_line_yaml(set.peers());
+            let settle = format!("select the members by the labels {labels}");
+            statement = Statement::unknown(fact, &rule.reason, settle).at(path);
+        }
+        return statement;
+    }
+    statement.improved_by(set.advice_to_separate(fact))
+}
