@@ -279,11 +279,6 @@ fn key(object: &Object) -> (String, String, Option<String>) {
 }
 
 impl CreatedObjects {
-    /// Returns whether operators create nothing.
-    pub(crate) fn is_empty(&self) -> bool {
-        self.created.is_empty()
-    }
-
     /// Returns a created object, with the position of its custom resource. `None` if the object at `position` is one of the inputs.
     pub(crate) fn get(&self, position: usize) -> Option<&(usize, Created)> {
         self.created.get(position.checked_sub(self.first)?)
