@@ -12,6 +12,7 @@ use crate::model::loaded::Loaded;
 use crate::read::file;
 use crate::read::rendered::NotRendered;
 use crate::releases::expand::Releases;
+use crate::releases::installation::Installation;
 
 /// Reads inputs into objects.
 #[derive(Debug)]
@@ -28,11 +29,17 @@ pub struct Loader<'a> {
 impl Loader<'_> {
     /// Returns the content of each input, with the objects that its releases deploy.
     pub fn load(&self, inputs: &[Input]) -> Vec<Loaded> {
+        self.load_with_installations(inputs).0
+    }
+
+    /// Returns the same as [`Self::load`], and the charts that were rendered for it.
+    pub fn load_with_installations(&self, inputs: &[Input]) -> (Vec<Loaded>, Vec<Installation>) {
         let mut loaded = self.load_each(inputs);
-        if let Some(options) = self.render {
-            Releases::deploy_all(inputs, options, &mut loaded);
-        }
-        loaded
+        let installations = match self.render {
+            Some(options) => Releases::deploy_all(inputs, options, &mut loaded).installations,
+            None => Vec::new(),
+        };
+        (loaded, installations)
     }
 
     /// Returns the charts that the inputs name, and that are not in the folder of packed charts.
@@ -41,7 +48,8 @@ impl Loader<'_> {
             return BTreeSet::new();
         };
 
-        let mut missing = Releases::deploy_all(inputs, options, &mut self.load_each(inputs));
+        let mut missing =
+            Releases::deploy_all(inputs, options, &mut self.load_each(inputs)).missing;
         for input in inputs {
             if let Content::Folder(Renderer::Kustomize, folder) = &input.content {
                 missing.extend(build::wanted(folder, &options.charts));

@@ -216,7 +216,7 @@ pub(crate) fn template(
 ) -> Result<(Vec<u8>, Templates), NotRendered> {
     let chart = read(&folder.join(FILE));
     let text = |key: &str| chart.get(key).and_then(Value::as_str);
-    let templates = Templates::new(folder);
+    let mut templates = Templates::new(folder);
     if text("type") == Some("library") {
         return Ok((Vec::new(), templates));
     }
@@ -237,13 +237,16 @@ pub(crate) fn template(
     let name = text("name")
         .filter(|name| is_release(name))
         .unwrap_or("release-name");
+    name.clone_into(&mut templates.release);
     // Some charts need values. Those of the chart's own tests do.
     let error = match run_helm(&source, name, &[]) {
         Ok(text) => return Ok((text, templates)),
         Err(error) => error,
     };
-    let render =
-        |values: &PathBuf| run_helm(&source, name, &["--values".into(), values.into()]).ok();
+    let render = |values: &PathBuf| {
+        templates.test_values = fs::read(values).ok();
+        run_helm(&source, name, &["--values".into(), values.into()]).ok()
+    };
     match test_values(&source).iter().find_map(render) {
         Some(text) => Ok((text, templates)),
         None => Err(NotRendered(format!(
@@ -308,6 +311,10 @@ pub(crate) fn template_path(document: &str) -> Option<&str> {
 pub(crate) struct Templates {
     folder: PathBuf,
     files: HashMap<String, Arc<Source>>,
+    /// The name of the release that they were rendered for.
+    pub(crate) release: String,
+    /// The text of the values that they were rendered with, if the defaults are not enough.
+    pub(crate) test_values: Option<Vec<u8>>,
 }
 
 impl Templates {
@@ -316,6 +323,8 @@ impl Templates {
         Self {
             folder: folder.to_owned(),
             files: HashMap::new(),
+            release: String::new(),
+            test_values: None,
         }
     }
 

@@ -21,12 +21,13 @@ use crate::model::place::Place;
 use crate::program::on_path;
 use crate::read::rendered::{self, NotRendered};
 use crate::releases::folders::{self, ArgoFolders};
-use crate::releases::origin::ReleaseFiles;
+use crate::releases::installation::Installation;
+use crate::releases::origin::{ChartFiles, ReleaseFiles};
 use crate::releases::post_render::Changes;
 use crate::releases::reason::Reason;
 use crate::releases::release::{Chart, DEPTH, Deployed, Release};
 use crate::releases::repository::{Repository, path_of};
-use crate::releases::values::Given;
+use crate::releases::values::{Given, Holder, Values};
 use crate::releases::{argo, configured, flux};
 
 /// The most releases that others install.
@@ -63,6 +64,15 @@ pub(crate) struct Releases<'a> {
     missing: BTreeSet<ChartName>,
     /// The folders that applications deploy, with the changes of each.
     folders: ArgoFolders,
+    installations: Vec<Installation>,
+}
+
+/// The charts that the inputs name.
+pub(crate) struct Expanded {
+    /// Those that are not in the folder of charts.
+    pub(crate) missing: BTreeSet<ChartName>,
+    /// Those that are rendered, each with its values.
+    pub(crate) installations: Vec<Installation>,
 }
 
 /// The result of rendering all that one object deploys.
@@ -74,26 +84,57 @@ struct Deployment {
     failures: Vec<Reason>,
     used: Vec<PathBuf>,
     missing: Vec<ChartName>,
+    installations: Vec<Installation>,
+}
+
+impl Installation {
+    /// Returns the objects that it yields with more values. `inputs` and `options` are those that it was loaded with.
+    ///
+    /// # Errors
+    /// The reason why Helm does not render it.
+    pub fn render(
+        &self,
+        inputs: &[Input],
+        options: &RenderOptions,
+        values: &Value,
+    ) -> Result<Vec<Arc<Object>>, String> {
+        let mut deployment = Deployment::default();
+        let releases = Releases::new(inputs, options, Repository::new(&[]));
+        releases.release(self.input, &self.with(values), DEPTH, &mut deployment);
+
+        match deployment.failures.into_iter().next() {
+            Some(failure) => Err(failure.text),
+            None => Ok(deployment
+                .loaded
+                .into_iter()
+                .flat_map(|part| part.objects)
+                .collect()),
+        }
+    }
 }
 
 impl<'a> Releases<'a> {
-    /// Adds the objects of releases and charts to the inputs, which are read except for the charts.
-    /// Returns the charts that are not in the folder of charts.
-    pub(crate) fn deploy_all(
-        inputs: &'a [Input],
-        options: &'a RenderOptions,
-        loaded: &mut [Loaded],
-    ) -> BTreeSet<ChartName> {
-        let mut releases = Self {
+    fn new(inputs: &'a [Input], options: &'a RenderOptions, repository: Repository<'a>) -> Self {
+        Self {
             inputs,
             charts: &options.charts,
-            repository: Repository::new(inputs),
+            repository,
             seen: HashSet::new(),
             installed: 0,
             used: HashSet::new(),
             missing: BTreeSet::new(),
             folders: ArgoFolders::new(),
-        };
+            installations: Vec::new(),
+        }
+    }
+
+    /// Adds the objects of releases and charts to the inputs, which are read except for the charts.
+    pub(crate) fn deploy_all(
+        inputs: &'a [Input],
+        options: &'a RenderOptions,
+        loaded: &mut [Loaded],
+    ) -> Expanded {
+        let mut releases = Self::new(inputs, options, Repository::new(inputs));
         let (mut charts, others): (Vec<usize>, Vec<usize>) =
             (0..inputs.len()).partition(|position| inputs[*position].chart().is_some());
 
@@ -116,7 +157,10 @@ impl<'a> Releases<'a> {
                 Loaded::only_note(position, &inputs[position], NoteKind::Skipped, message);
             loaded[position].is_used_by_releases = true;
         }
-        releases.missing
+        Expanded {
+            missing: releases.missing,
+            installations: releases.installations,
+        }
     }
 
     /// Marks the local charts of helmfiles as used. Only Helmfile knows their values.
@@ -178,7 +222,11 @@ impl<'a> Releases<'a> {
     }
 
     /// Adds the result of a deployer to its input, and tells the deployer whether anything failed.
-    fn record(&mut self, deployer: &Object, deployment: Deployment, loaded: &mut Loaded) {
+    fn record(&mut self, deployer: &Arc<Object>, deployment: Deployment, loaded: &mut Loaded) {
+        for mut installation in deployment.installations {
+            installation.deployer = Some(Arc::clone(deployer));
+            self.installations.push(installation);
+        }
         self.used.extend(deployment.used);
         self.missing.extend(deployment.missing);
         for (folder, changes) in deployment.folders {
@@ -262,6 +310,15 @@ impl<'a> Releases<'a> {
 
                 if let Some(changes) = &release.changes {
                     loaded.objects = changes.apply(&loaded.objects, input, &mut deployment.notes);
+                }
+                // A dependency that is rendered by itself has other names for its values.
+                if depth == 0 {
+                    deployment.installations.push(Installation {
+                        deployer: None,
+                        objects: loaded.objects.clone(),
+                        input,
+                        release: release.clone(),
+                    });
                 }
                 deployment.loaded.push(loaded);
             }
@@ -365,7 +422,7 @@ impl<'a> Releases<'a> {
             Chart::Folder(folder, shown) => Some((folder.clone(), shown.clone())),
             Chart::Named(_) => None,
         };
-        let files = ReleaseFiles::new(release, folder, files);
+        let files = ReleaseFiles::new(release, self.charts, folder, files);
         Ok(rendered::load(input, &self.inputs[input], &text, files))
     }
 
@@ -388,21 +445,17 @@ impl<'a> Releases<'a> {
         };
         let charts: Vec<_> = positions.par_iter().filter_map(render).collect();
 
-        for (position, content, missing) in charts {
+        for (position, (content, installation), missing) in charts {
+            self.installations.extend(installation);
             loaded[position] = content;
             self.missing.extend(missing);
         }
     }
 
     /// Renders the chart of an input. If that fails, its local subcharts are rendered by themselves.
-    fn chart(&self, position: usize, folder: &Path) -> Loaded {
+    fn chart(&self, position: usize, folder: &Path) -> (Loaded, Option<Installation>) {
         let input = &self.inputs[position];
-        let mut loaded = match template::template(folder, self.charts) {
-            Ok((text, templates)) => return rendered::load(position, input, &text, templates),
-            Err(NotRendered(reason)) => Loaded::not_rendered(position, input, &reason),
-        };
-
-        let release = Release {
+        let mut release = Release {
             name: "release-name".to_owned(),
             namespace: DEFAULT_NAMESPACE.to_owned(),
             chart: Chart::Folder(folder.to_owned(), input.name.clone()),
@@ -410,6 +463,33 @@ impl<'a> Releases<'a> {
             changes: None,
             place: Place::whole(position, input.name.as_str()),
         };
+
+        let mut loaded = match template::template(folder, self.charts) {
+            Ok((text, mut own)) => {
+                release.name.clone_from(&own.release);
+                let folder = Some((folder.to_owned(), input.name.clone()));
+                let dependencies = ReleaseFiles::new(&release, self.charts, folder, HashMap::new());
+
+                let tested = own.test_values.take();
+                let tested = tested.and_then(|text| Values::file(position, "", text).ok());
+                release.values.extend(tested.map(|values| Values {
+                    holder: Holder::Chart,
+                    ..values
+                }));
+
+                let loaded =
+                    rendered::load(position, input, &text, ChartFiles { own, dependencies });
+                let installation = Installation {
+                    deployer: None,
+                    objects: loaded.objects.clone(),
+                    input: position,
+                    release,
+                };
+                return (loaded, Some(installation));
+            }
+            Err(NotRendered(reason)) => Loaded::not_rendered(position, input, &reason),
+        };
+
         let mut deployment = Deployment::default();
         for subchart in subcharts(&release) {
             self.release(position, &subchart, 1, &mut deployment);
@@ -418,7 +498,7 @@ impl<'a> Releases<'a> {
         for part in deployment.loaded {
             loaded.append(part);
         }
-        loaded
+        (loaded, None)
     }
 }
 

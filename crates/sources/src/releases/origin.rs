@@ -2,35 +2,42 @@
 
 use std::collections::HashMap;
 use std::fs;
-use std::path::PathBuf;
-use std::sync::Arc;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
 
 use cluster::resources::Resources;
 use manifest::Source;
 use serde_json::Value;
 
-use crate::helm::template;
+use crate::helm::charts::Charts;
+use crate::helm::contents::ChartContents;
+use crate::helm::template::{self, Templates};
 use crate::model::object::Object;
+use crate::model::paths::name_of;
 use crate::model::place::Place;
 use crate::read::rendered::RenderedFrom;
-use crate::releases::release::Release;
+use crate::releases::release::{Chart, Release};
 use crate::releases::values::Values;
 
 /// The chart and the values that the objects of a release come from.
 pub(crate) struct ReleaseFiles {
-    namespace: String,
-    values: Vec<Values>,
-    place: Place,
+    release: Release,
+    charts: Charts,
     /// The folder of the chart and its name in reports, if it lies in the repository.
     folder: Option<(PathBuf, String)>,
     /// The files of a packed chart.
     files: HashMap<String, String>,
     templates: HashMap<String, Template>,
+    /// All files of the chart and its dependencies. Only a finding in a packed dependency needs them.
+    contents: OnceLock<ChartContents>,
 }
 
 /// A template of a release's chart.
 #[derive(Clone)]
 pub(crate) struct Template {
+    /// Its path in the chart.
+    path: String,
+    /// Its text, which is empty in a packed dependency.
     source: Arc<Source>,
     /// Whether a person can edit it.
     is_local: bool,
@@ -52,22 +59,58 @@ impl RenderedFrom for ReleaseFiles {
     }
 }
 
+/// The files of a chart that is an input by itself. Its author edits its own templates, but only the values of its dependencies.
+pub(super) struct ChartFiles {
+    pub(super) own: Templates,
+    pub(super) dependencies: ReleaseFiles,
+}
+
+/// A template of a chart that is an input by itself.
+pub(super) enum ChartTemplate {
+    Own(<Templates as RenderedFrom>::File),
+    OfDependency(Template),
+}
+
+impl RenderedFrom for ChartFiles {
+    type File = ChartTemplate;
+
+    const IS_CHART: bool = true;
+
+    fn take_file(&mut self, object: &mut Value, document: &str) -> Option<ChartTemplate> {
+        let own = self.own.take_file(object, document)?;
+        Some(match template::template_path(document) {
+            Some(path) if path.starts_with("charts/") => {
+                ChartTemplate::OfDependency(self.dependencies.template(path))
+            }
+            _ => ChartTemplate::Own(own),
+        })
+    }
+
+    fn place(&self, object: &Object, template: &ChartTemplate, pointer: &str) -> Option<Place> {
+        match template {
+            ChartTemplate::Own(template) => self.own.place(object, template, pointer),
+            ChartTemplate::OfDependency(template) => {
+                self.dependencies.place(object, template, pointer)
+            }
+        }
+    }
+
+    fn remarks(&self) -> Vec<String> {
+        self.own.remarks()
+    }
+}
+
 impl ReleaseFiles {
     pub(super) fn new(
         release: &Release,
+        charts: &Charts,
         folder: Option<(PathBuf, String)>,
         files: HashMap<String, String>,
     ) -> Self {
-        let Release {
-            namespace,
-            values,
-            place,
-            ..
-        } = release.clone();
         Self {
-            namespace,
-            values,
-            place,
+            release: release.clone(),
+            charts: Charts(charts.0.clone()),
+            contents: OnceLock::new(),
             folder,
             files,
             templates: HashMap::new(),
@@ -90,7 +133,10 @@ impl ReleaseFiles {
                 .get("namespace")
                 .is_none_or(|name| name.as_str().unwrap_or_default().is_empty())
         {
-            metadata.insert("namespace".to_owned(), self.namespace.as_str().into());
+            metadata.insert(
+                "namespace".to_owned(),
+                self.release.namespace.as_str().into(),
+            );
         }
         let path = template::template_path(document).unwrap_or_default();
         if !self.templates.contains_key(path) {
@@ -107,7 +153,7 @@ impl ReleaseFiles {
             subchart = format!("{subchart}/{name}");
         }
         let local = self.folder.as_ref().and_then(|(folder, shown)| {
-            let name = PathBuf::from(shown).join(path).display().to_string();
+            let name = name_of(&Path::new(shown).join(path));
             Some((name, fs::read_to_string(folder.join(path)).ok()?))
         });
         let is_local = local.is_some();
@@ -118,6 +164,7 @@ impl ReleaseFiles {
             )
         });
         Template {
+            path: path.to_owned(),
             source: Arc::new(Source::new(&name, text.into())),
             is_local,
             subchart,
@@ -126,25 +173,50 @@ impl ReleaseFiles {
 
     /// Returns the place that a person edits to change a field of an object.
     fn find(&self, object: &Value, template: &Template, pointer: &str) -> Place {
+        let template = &self.with_text(template);
+        // To a dependency, the values of the chart around it are those of its owner.
+        let is_dependency = !template.subchart.is_empty();
+        let own = is_dependency.then(|| own_values(&self.release)).flatten();
+        let layers: Vec<&Values> = own.iter().chain(&self.release.values).collect();
+
         let has_text = !template.source.text().is_empty();
         let spot = has_text.then(|| template::find(object, &template.source, pointer));
         let line = spot.as_ref().map(|spot| spot.location.line);
-        let named = line.and_then(|line| self.named(template, line, pointer));
-        if let Some(place) = named.or_else(|| self.equal(object, pointer)) {
+        let named = line.and_then(|line| Self::named(&layers, template, line, pointer));
+        if let Some(place) = named.or_else(|| Self::equal(&layers, object, pointer)) {
             return place;
         }
+
+        let declaration = &self.release.place;
         match spot.filter(|_| template.is_local) {
             Some(spot) => Place {
                 file: Arc::from(spot.source.name()),
                 location: Some(spot.location),
-                ..self.place.clone()
+                ..declaration.clone()
             },
-            None => self.place.clone(),
+            // A chart that is an input by itself has no declaration.
+            None => match own.filter(|_| declaration.location.is_none()) {
+                Some(values) => values.place(&template.subchart),
+                None => declaration.clone(),
+            },
+        }
+    }
+
+    /// Returns the template with its text, also if it lies in a packed dependency.
+    fn with_text(&self, template: &Template) -> Template {
+        if template.subchart.is_empty() || !template.source.text().is_empty() {
+            return template.clone();
+        }
+        let read = || contents(&self.release.chart, &self.charts);
+        let text = self.contents.get_or_init(read).template(&template.path);
+        Template {
+            source: Arc::new(Source::new("", text.unwrap_or_default().into())),
+            ..template.clone()
         }
     }
 
     /// Returns the place of the value that a line of the template names, if the release sets it.
-    fn named(&self, template: &Template, line: u32, pointer: &str) -> Option<Place> {
+    fn named(layers: &[&Values], template: &Template, line: u32, pointer: &str) -> Option<Place> {
         let text = template.source.line(line)?.trim();
         let key = text.trim_start_matches("- ").split(':').next()?;
         let tokens: Vec<&str> = pointer.split('/').skip(1).collect();
@@ -175,8 +247,7 @@ impl ReleaseFiles {
                     &template.subchart
                 };
                 let pointer = format!("{own}{reference}");
-                let values = self
-                    .values
+                let values = layers
                     .iter()
                     .rev()
                     .find(|values| values.value.pointer(&pointer).is_some())?;
@@ -192,7 +263,7 @@ impl ReleaseFiles {
 
     /// Returns the place of the only value of the release that has the name and the value of the field. Some charts set their fields in ways
     /// that no line of a template shows.
-    fn equal(&self, object: &Value, pointer: &str) -> Option<Place> {
+    fn equal(layers: &[&Values], object: &Value, pointer: &str) -> Option<Place> {
         let wanted = object
             .pointer(pointer)
             .filter(|value| !value.is_object() && !value.is_array())?;
@@ -203,7 +274,7 @@ impl ReleaseFiles {
             .unwrap_or_default()
             .to_lowercase();
         let mut found = Vec::new();
-        for values in self.values.iter().rev() {
+        for values in layers.iter().rev() {
             search(&values.value, "", &mut |pointer, value| {
                 let key = pointer
                     .rsplit('/')
@@ -234,6 +305,30 @@ impl ReleaseFiles {
             _ => None,
         }
     }
+}
+
+/// Returns the `values.yaml` of a release's chart, if the chart is a folder of the repository.
+pub(super) fn own_values(release: &Release) -> Option<Values> {
+    const FILE: &str = "values.yaml";
+    let Chart::Folder(folder, shown) = &release.chart else {
+        return None;
+    };
+    let name = name_of(&Path::new(shown).join(FILE));
+    let text = fs::read(folder.join(FILE)).ok()?;
+    Values::file(release.place.input, &name, text).ok()
+}
+
+/// Reads the files of a chart, with the dependencies that lie elsewhere.
+pub(super) fn contents(chart: &Chart, charts: &Charts) -> ChartContents {
+    let read = || match chart {
+        Chart::Folder(folder, _) => {
+            let copy = tempfile::tempdir().ok()?;
+            let complete = template::complete(folder, copy.path(), charts).ok()?;
+            Some(ChartContents::read(&complete))
+        }
+        Chart::Named(name) => Some(ChartContents::read(&charts.find(name)?.file)),
+    };
+    read().unwrap_or_default()
 }
 
 /// Returns the values that a line of a template names, as JSON Pointers.

@@ -15,6 +15,22 @@ pub(super) struct Values {
     pub(super) value: Value,
     pub(super) given: Given,
     pub(super) place: Arc<dyn Fn(&str) -> Place + Send + Sync>,
+    pub(super) holder: Holder,
+}
+
+/// The place in which a person keeps values.
+#[derive(Clone)]
+pub enum Holder {
+    /// A mapping in an object, at this JSON Pointer.
+    Field(Arc<Object>, String),
+    /// YAML in a text of an object, at this JSON Pointer.
+    Text(Arc<Object>, String),
+    /// One value in an object, at this JSON Pointer.
+    Single(Arc<Object>, String),
+    /// A file, by its name in reports.
+    File(Arc<str>),
+    /// A place that the owner cannot edit, such as a file of a packed chart.
+    Chart,
 }
 
 /// How Helm gets the values.
@@ -45,6 +61,7 @@ impl Values {
         Some(Self {
             value,
             given,
+            holder: Holder::Field(Arc::clone(&object), pointer.clone()),
             place: Arc::new(move |inside| object.place(&format!("{pointer}{inside}"))),
         })
     }
@@ -62,6 +79,7 @@ impl Values {
             .as_ref()
             .map(|document| document.value.clone())
             .unwrap_or_default();
+        let holder = Holder::Text(Arc::clone(&object), pointer.clone());
         let block = Block::of(&object, &pointer, text);
         let place = move |inside: &str| {
             block.place(
@@ -73,6 +91,7 @@ impl Values {
         Ok(Self {
             value,
             given: Given::File(text.as_bytes().to_vec()),
+            holder,
             place: Arc::new(place),
         })
     }
@@ -86,6 +105,7 @@ impl Values {
             .map(|document| document.value.clone())
             .unwrap_or_default();
         let name: Arc<str> = Arc::from(name);
+        let holder = Holder::File(Arc::clone(&name));
         let place = move |inside: &str| Place {
             input,
             file: Arc::clone(&name),
@@ -95,6 +115,7 @@ impl Values {
         Ok(Self {
             value,
             given: Given::File(text),
+            holder,
             place: Arc::new(place),
         })
     }
@@ -105,6 +126,7 @@ impl Values {
         let given = Given::Packed(name.trim_start_matches("./").to_owned());
         Self {
             value: Value::Null,
+            holder: Holder::Chart,
             given,
             place: Arc::new(move |_| object.place("")),
         }
@@ -117,6 +139,7 @@ impl Values {
         let given = Given::File(nested.to_string().into_bytes());
         Self {
             value: nested,
+            holder: Holder::Single(Arc::clone(&object), pointer.clone()),
             given,
             place: Arc::new(move |_| object.place(&pointer)),
         }
@@ -142,6 +165,7 @@ impl Values {
         value.is_object().then(|| Self {
             value,
             given,
+            holder: Holder::Chart,
             place: Arc::new(move |inside| place(&format!("/{name}{inside}"))),
         })
     }

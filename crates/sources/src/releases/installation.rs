@@ -1,0 +1,103 @@
+//! A release that was rendered, and can be rendered again with other values.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::helm::contents::ChartContents;
+use crate::helm::template;
+use crate::kustomize::build::RenderOptions;
+use crate::model::object::Object;
+use crate::model::place::Place;
+use crate::releases::origin::{contents, own_values};
+use crate::releases::release::{Chart, Release};
+use crate::releases::values::{Given, Holder, Values};
+
+/// A chart with the values of its owner, and the objects that it yields.
+pub struct Installation {
+    /// The object that declares it, such as a `HelmRelease`. `None` for a chart that is an input by itself.
+    pub deployer: Option<Arc<Object>>,
+    /// Its objects, as they are applied.
+    pub objects: Vec<Arc<Object>>,
+    pub(super) input: usize,
+    pub(super) release: Release,
+}
+
+/// Values of a release from one place.
+#[derive(Clone)]
+pub struct Layer {
+    /// The values.
+    pub values: Value,
+    /// The place that holds them.
+    pub holder: Holder,
+}
+
+impl Installation {
+    /// Returns the place of its declaration.
+    pub fn place(&self) -> &Place {
+        &self.release.place
+    }
+
+    /// Returns the name of its chart; for a chart of the repository, the folder.
+    pub fn chart(&self) -> &str {
+        match &self.release.chart {
+            Chart::Folder(_, shown) => shown,
+            Chart::Named(chart) => &chart.name,
+        }
+    }
+
+    /// Returns the values that its deployer gives to Helm. Later ones replace earlier ones.
+    pub fn layers(&self) -> Vec<Layer> {
+        self.release.values.iter().map(layer).collect()
+    }
+
+    /// Returns the `values.yaml` of its chart, if the chart is a folder of the repository.
+    pub fn own_values(&self) -> Option<Layer> {
+        own_values(&self.release).as_ref().map(layer)
+    }
+
+    /// Reads the files of its chart.
+    pub fn contents(&self, options: &RenderOptions) -> ChartContents {
+        contents(&self.release.chart, &options.charts)
+    }
+
+    /// Returns the path in the chart of the template that has made one of its objects.
+    pub fn template_of(object: &Object) -> Option<&str> {
+        template::template_path(object.fields.text())
+    }
+
+    /// Returns its release with more values, which replace all others.
+    pub(super) fn with(&self, more: &Value) -> Release {
+        let mut release = self.release.clone();
+        // Helm prefers an argument to every file.
+        release.values.retain(|values| {
+            !matches!(values.given, Given::Argument(_)) || !replaces(more, &values.value)
+        });
+
+        let place = release.place.clone();
+        release.values.push(Values {
+            value: more.clone(),
+            given: Given::File(more.to_string().into_bytes()),
+            place: Arc::new(move |_| place.clone()),
+            holder: Holder::Chart,
+        });
+        release
+    }
+}
+
+fn layer(values: &Values) -> Layer {
+    Layer {
+        values: values.value.clone(),
+        holder: values.holder.clone(),
+    }
+}
+
+/// Returns whether `new` has a value in place of one in `old`.
+fn replaces(new: &Value, old: &Value) -> bool {
+    match (new, old) {
+        (Value::Object(new), Value::Object(old)) => old
+            .iter()
+            .any(|(key, old)| new.get(key).is_some_and(|new| replaces(new, old))),
+        _ => true,
+    }
+}
