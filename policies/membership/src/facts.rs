@@ -7,7 +7,7 @@ use workload::catalogue::{About, Doubt, Effect, Model, Sign, System};
 use workload::container::{Role, containers};
 use workload::launch::{Launch, Pod, Traces, line_in};
 
-use crate::{cluster, spare};
+use crate::{cluster, spare, start};
 
 /// The objects that can set up a system. Only the checker lists them.
 const SETUP: [&Listed; 2] = [
@@ -56,6 +56,9 @@ pub(crate) fn state(review: &Review<'_>) -> Result<(), RuleError> {
             members,
         };
         server.doubts();
+        for doubt in start::doubts(review, system, launch, &server.traces) {
+            review.state(doubt);
+        }
         server.comes_back(&pod);
         if members > 1 {
             server.faults();
@@ -170,19 +173,26 @@ impl Server<'_, '_> {
         }
     }
 
-    /// Returns a doubt whose sign is in another object that names the first pod.
+    /// Returns a doubt whose sign is in a `ConfigMap` that names the first pod, or in a Job that names the workload or its Service.
     fn in_setup(&self, doubt: &Doubt) -> Option<Statement> {
         let globs = doubt.signs.when.iter().find_map(|sign| match sign {
             Sign::Setup(globs) => Some(*globs),
             _ => None,
         })?;
-        let first_pod = format!("{}-0", self.review.object.text_at("metadata.name").ok()?);
+        let set = self.review.object.text_at("metadata.name").ok()?;
+        let service = self.review.object.text_at("spec.serviceName").ok()?;
+        let first_pod = format!("{set}-0");
+        let names_it =
+            |text: &&str| text.contains(set) || !service.is_empty() && text.contains(service);
 
         SETUP.into_iter().find_map(|listed| {
             let objects = self.review.namespace.list(listed).ok()?;
             objects.iter().find_map(|object| {
                 let texts = texts(object);
-                let mut about_it = texts.iter().filter(|text| text.contains(&first_pod));
+                let is_its_job = listed.kind == "Job" && texts.iter().any(names_it);
+                let mut about_it = texts
+                    .iter()
+                    .filter(|text| is_its_job || text.contains(&first_pod));
                 let line = about_it.find_map(|text| line_in(text, globs))?;
 
                 let reason = format!("the setup has `{line}`, so {}", doubt.why);

@@ -9,6 +9,7 @@ mod list;
 mod member;
 mod service;
 mod spare;
+mod start;
 mod votes;
 
 use std::cell::OnceCell;

@@ -250,6 +250,12 @@ impl Server<'_, '_> {
         is_divided: bool,
     ) -> Result<Statement, FieldError> {
         let (view, volume) = (self.view, mount.volume);
+        if mount.node.boolean_at("readOnly")? == Some(true) {
+            let reason = format!("the volume {volume} is read-only, so a member may not start");
+            let statement = Statement::unknown(Fact::Running, reason, "remove readOnly");
+            view.review.state(statement.at(mount.node.path()));
+        }
+
         let is_own = match mount.place {
             _ if mount.node.boolean_at("readOnly")? == Some(true) => false,
             Place::Claim => true,

@@ -12,6 +12,7 @@ mod placement;
 mod pod_security;
 mod quota;
 mod resources;
+mod scaler;
 mod service;
 mod storage;
 
@@ -25,7 +26,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 10] = [
+const SUBJECTS: [Subject; 11] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -35,6 +36,7 @@ const SUBJECTS: [Subject; 10] = [
     storage::statements,
     deployer::statements,
     jobs::statements,
+    scaler::statements,
     copies::statements,
 ];
 

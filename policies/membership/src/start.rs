@@ -1,0 +1,126 @@
+//! Doubts about the start of a member. None of them is a finding, because an image or a script can make up for each.
+
+use policy::{Disruption, Fact, Review, Statement};
+use serde_json::Value;
+use workload::catalogue::{System, topic};
+use workload::container::Role;
+use workload::launch::{Launch, Traces};
+
+/// Returns the doubts about a container that runs `system`.
+pub(crate) fn doubts(
+    review: &Review<'_>,
+    system: &System,
+    launch: &Launch<'_>,
+    traces: &Traces<'_, '_>,
+) -> Vec<Statement> {
+    let set = review.object.text_at("metadata.name").unwrap_or_default();
+    let service = review.object.text_at("spec.serviceName").unwrap_or(set);
+    let doubts = [
+        changing_name(system, launch, traces),
+        heap_above_maximum(system, traces),
+        waits_for_members(traces, service),
+    ];
+    doubts.into_iter().flatten().collect()
+}
+
+/// Returns the doubt if the identity or a directory of a member has the UID or the address of its pod.
+fn changing_name(
+    system: &System,
+    launch: &Launch<'_>,
+    traces: &Traces<'_, '_>,
+) -> Option<Statement> {
+    let container = launch.container();
+    let identity = system.setting(topic::IDENTITY).map(|it| it.names.to_vec());
+    let directories = system.kept().iter().map(|it| it.names(container.image));
+    let mut values = Vec::new();
+    for trace in directories
+        .chain(identity)
+        .flat_map(|it| traces.values(&it))
+    {
+        values.push(trace.found.value);
+    }
+    for mount in container.node.items_at("volumeMounts").ok()? {
+        values.push(mount.text_at("subPathExpr").ok()?.to_owned());
+    }
+
+    container.env().ok()?.iter().find_map(|variable| {
+        let field = variable.node.text_at("valueFrom.fieldRef.fieldPath").ok()?;
+        let reference = format!("$({})", variable.name);
+        let is_used = values.iter().any(|value| value.contains(&reference));
+        let changes = field == "metadata.uid" || traces.has_pod_address(&reference);
+
+        (is_used && changes).then(|| {
+            let reason = format!(
+                "the identity or a directory of a member has {field}, which changes with each pod"
+            );
+            Statement::unknown(Fact::Rejoins, reason, "use metadata.name").at(variable.node.path())
+        })
+    })
+}
+
+/// Returns the doubt if `-Xms` is above `-Xmx`. Of two equal options, Java takes the last.
+fn heap_above_maximum(system: &System, traces: &Traces<'_, '_>) -> Option<Statement> {
+    let options = system
+        .setting(topic::JVM_OPTIONS)
+        .map_or(&[][..], |it| it.names);
+    let names = system.heap().iter().chain(options);
+
+    names
+        .flat_map(|name| traces.values(&[*name]))
+        .find_map(|trace| {
+            let size = |option: &str| {
+                let mut words = trace.found.value.split_whitespace().rev();
+                let size = words.find_map(|word| word.strip_prefix(option))?;
+                let size = size.to_lowercase();
+                let (number, shift) = [("k", 10), ("m", 20), ("g", 30), ("", 0)]
+                    .into_iter()
+                    .find_map(|(unit, shift)| Some((size.strip_suffix(unit)?, shift)))?;
+                number.parse::<u64>().ok()?.checked_mul(1 << shift)
+            };
+            (size("-Xms")? > size("-Xmx")?).then(|| {
+                let reason = "-Xms is above -Xmx, and Java does not start with these options";
+                Statement::unknown(Fact::Running, reason, "give both the same size")
+                    .at_place(&trace.found.place)
+            })
+        })
+}
+
+/// Returns the doubt if an init container has a loop that connects to the Service of the members.
+///
+/// It misses loops in mounted scripts, and programs that wait by themselves.
+fn waits_for_members(traces: &Traces<'_, '_>, service: &str) -> Option<Statement> {
+    let is_member = |word: &String| {
+        let host = word.rsplit("//").next().unwrap_or_default();
+        let mut labels = host.split([':', '/', '.']).take(2);
+        !word.starts_with('/') && labels.any(|label| label == service)
+    };
+    let has_loop = |launch: &Launch<'_>| {
+        let fields = ["command", "args"].map(|field| launch.container().node.value_at(field));
+        let words = fields.into_iter().flatten().filter_map(Value::as_array);
+        let mut words = words.flatten().filter_map(Value::as_str);
+        words.any(|text| text.contains("until ") || text.contains("while "))
+    };
+
+    let mut others = traces.others().iter();
+    let waiting = others.find(|other| {
+        // A name resolves before any member runs.
+        let connects = other.steps().iter().any(|step| {
+            !["nslookup", "getent", "dig", "host", "ping"].contains(&step.program())
+                && step.words.iter().skip(1).any(is_member)
+        });
+        other.container().role == Role::Init && connects && has_loop(other)
+    })?;
+
+    let container = waiting.container();
+    let reason = format!(
+        "init container {:?} seems to wait for {service}, which does not answer after a full stop",
+        container.name
+    );
+    let statement =
+        Statement::unknown(Fact::Restarts, reason, "let the server wait for the others");
+    Some(
+        statement
+            .during(&[Disruption::FullRestart])
+            .at(container.node.path()),
+    )
+}
