@@ -4,7 +4,7 @@ use policy::{Disruption, Fact, Review, Statement};
 use serde_json::Value;
 use workload::catalogue::{System, topic};
 use workload::container::Role;
-use workload::launch::{Launch, Traces};
+use workload::launch::{Launch, OfPod, Traces};
 
 /// Returns the doubts about a container that runs `system`.
 pub(crate) fn doubts(
@@ -19,6 +19,8 @@ pub(crate) fn doubts(
         changing_name(system, launch, traces),
         heap_above_maximum(system, traces),
         waits_for_members(traces, service),
+        ordinal_not_listed(review, system, launch, traces),
+        quoted_variable(launch, traces),
     ];
     doubts.into_iter().flatten().collect()
 }
@@ -123,4 +125,66 @@ fn waits_for_members(traces: &Traces<'_, '_>, service: &str) -> Option<Statement
             .during(&[Disruption::FullRestart])
             .at(container.node.path()),
     )
+}
+
+/// Returns the doubt if each member takes its ordinal as its identity, but the list of members counts from another number.
+fn ordinal_not_listed(
+    review: &Review<'_>,
+    system: &System,
+    launch: &Launch<'_>,
+    traces: &Traces<'_, '_>,
+) -> Option<Statement> {
+    let is_ordinal = |value: &str| {
+        launch.of_pod(value) == Some(OfPod::Ordinal)
+            || value.starts_with("${") && value.ends_with("##*-}")
+    };
+    let identities = traces.values(system.setting(topic::IDENTITY)?.names);
+    let identity = identities
+        .first()
+        .filter(|_| identities.iter().all(|it| is_ordinal(&it.found.value)))?;
+
+    let lists = traces.values(system.joining().lists);
+    let entries = lists.first()?.found.value.split([' ', ',', '\n']);
+    let numbers = entries.filter_map(|entry| {
+        system
+            .member_in(entry.split_once('=')?.0)
+            .parse::<i32>()
+            .ok()
+    });
+    let lowest = numbers.min()?;
+    let first = review
+        .object
+        .int32_at("spec.ordinals.start")
+        .ok()?
+        .unwrap_or(0);
+
+    (lowest != first).then(|| {
+        let reason = format!(
+            "the identities count from {first}, but the list of members counts from {lowest}"
+        );
+        Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            format!("count from {first} in the list"),
+        )
+        .at_place(&identity.found.place)
+    })
+}
+
+/// Returns the doubt if a file has the name of the pod as a variable in quotes, and no script prepares the file.
+fn quoted_variable(launch: &Launch<'_>, traces: &Traces<'_, '_>) -> Option<Statement> {
+    if launch.steps().len() > 1 || traces.with_preparing().count() > 1 {
+        return None;
+    }
+    launch.declared_variables().find_map(|(name, _)| {
+        launch.of_pod(&format!("$({name})"))?;
+        let quoted = format!("\"${name}\"");
+        let place = traces.text(|text| text.lines().any(|line| line.trim_end().ends_with(&quoted)));
+        let place = place.filter(|place| place.file.is_some())?;
+
+        let reason = format!(
+            "the configuration has {quoted} in quotes, so all members may get the same text"
+        );
+        Some(Statement::unknown(Fact::OneCluster, reason, "remove the quotes").at_place(&place))
+    })
 }

@@ -57,6 +57,14 @@ pub(super) fn evidence(
         // These are warnings for a check, because a full restart is rare.
         FullRestart if is_temporary(finding) => Effect::LosesData,
         FullRestart if is_harmful => Effect::AtRisk,
+        // The kubelet starts no pod of this template, so only older pods can be running.
+        Disruption::NodeFails | ZoneFails
+            if finding.policy == "non-root"
+                && finding.level == Level::Error
+                && fails_in(finding, PodReplaced) =>
+        {
+            Effect::AtRisk
+        }
         PodReplaced | Drain | Update if loses_data(finding) => {
             (!is_copied).then_some(Effect::AtRisk)?
         }
