@@ -4,7 +4,8 @@ use policy::{Disruption, Fact, Review, Statement};
 use serde_json::Value;
 use workload::catalogue::{System, topic};
 use workload::container::Role;
-use workload::launch::{Launch, OfPod, Traces};
+use workload::glob;
+use workload::launch::{FileKey, Launch, OfPod, Traces};
 
 /// Returns the doubts about a container that runs `system`.
 pub(crate) fn doubts(
@@ -21,6 +22,7 @@ pub(crate) fn doubts(
         waits_for_members(traces, service),
         ordinal_not_listed(review, system, launch, traces),
         quoted_variable(launch, traces),
+        probe_on_unknown_port(launch, traces),
     ];
     doubts.into_iter().flatten().collect()
 }
@@ -187,4 +189,40 @@ fn quoted_variable(launch: &Launch<'_>, traces: &Traces<'_, '_>) -> Option<State
         );
         Some(Statement::unknown(Fact::OneCluster, reason, "remove the quotes").at_place(&place))
     })
+}
+
+/// Returns the doubt if the command names a configuration file, and nothing configures the port of an HTTP probe.
+///
+/// It misses servers that find their file by themselves, and it also doubts a port that the server opens by default.
+fn probe_on_unknown_port(launch: &Launch<'_>, traces: &Traces<'_, '_>) -> Option<Statement> {
+    let container = launch.container();
+    let ports = container.ports().ok()?;
+    let mention = |number: i32| traces.text(|text| text.contains(&number.to_string()));
+    let mut numbers = ports.iter().filter_map(|port| port.container_port);
+    let is_configuration = |file: &FileKey| !glob::matches("*.sh", &file.key);
+    let file = numbers.find_map(|number| mention(number)?.file.filter(is_configuration))?;
+    launch.words().find(|(word, _)| word.ends_with(&file.key))?;
+
+    ["startupProbe", "readinessProbe", "livenessProbe"]
+        .into_iter()
+        .find_map(|field| {
+            let probe = container.node.get(field).ok()?;
+            let number = match probe.value_at("httpGet.port")? {
+                Value::String(name) => {
+                    ports
+                        .iter()
+                        .find(|port| port.name == Some(name))?
+                        .container_port?
+                }
+                number => i32::try_from(number.as_i64()?).ok()?,
+            };
+            mention(number).is_none().then(|| {
+                let reason = format!(
+                    "the {field} uses port {number}, which {} does not have",
+                    file.key
+                );
+                Statement::unknown(Fact::Running, reason, "use the same port in both")
+                    .at(probe.path())
+            })
+        })
 }

@@ -5,6 +5,7 @@
 mod copies;
 mod deployer;
 mod jobs;
+mod keys;
 mod limit_range;
 mod network;
 mod objects;
@@ -26,7 +27,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 11] = [
+const SUBJECTS: [Subject; 12] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -36,6 +37,7 @@ const SUBJECTS: [Subject; 11] = [
     storage::statements,
     deployer::statements,
     jobs::statements,
+    keys::statements,
     scaler::statements,
     copies::statements,
 ];
