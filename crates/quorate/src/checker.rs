@@ -33,6 +33,8 @@ use crate::model::report::Report;
 use crate::model::scope::Scope;
 use crate::model::system::System;
 use crate::model::variant;
+use crate::trial::advice;
+use crate::trial::deployment::{Deployments, Examiner};
 
 /// The annotation `quorate.dev/exempt-POLICY` counts without further settings: it is reviewed together with the manifest.
 const EXEMPT: &str = "exempt";
@@ -57,6 +59,10 @@ pub struct Checker {
     only_systems: bool,
     /// The sizes of the clusters, by patterns for the names of environments.
     cluster_sizes: BTreeMap<String, ClusterSize>,
+    /// The checker that computes the rows for trials, if this one makes no map.
+    mapper: Option<Box<Checker>>,
+    /// Whether the configuration changes the settings of policies, so that `mapper` has other findings.
+    has_own_settings: bool,
     /// The number of inputs that were read.
     done: Arc<AtomicUsize>,
 }
@@ -75,6 +81,15 @@ impl Checker {
     /// # Errors
     /// A policy refuses its settings.
     pub fn configured(config: &Config) -> Result<Self, SettingsError> {
+        let own = Self::without_mapper(config)?;
+        let mapper = Self::mapping(config)?.with_scope(own.scope);
+        Ok(Self {
+            mapper: Some(Box::new(mapper)),
+            ..own
+        })
+    }
+
+    fn without_mapper(config: &Config) -> Result<Self, SettingsError> {
         let configure = |entry: &policy::Entry| -> Result<_, SettingsError> {
             let mut settings: Value = serde_json::from_str(entry.checker_settings)
                 .map_err(|error| SettingsError::new("", format!("{}: {error}", entry.name)))?;
@@ -103,6 +118,11 @@ impl Checker {
             mapping: None,
             only_systems: false,
             cluster_sizes: config.environments.clone(),
+            mapper: None,
+            has_own_settings: config.preset.is_some()
+                || builtin::POLICIES
+                    .iter()
+                    .any(|policy| config.settings_of(policy.name).is_some()),
             done: Arc::default(),
         })
     }
@@ -137,14 +157,20 @@ impl Checker {
             policies,
             scope: Scope::All,
             mapping: Some(config.facts.clone()),
-            ..Self::configured(config)?
+            has_own_settings: false,
+            ..Self::without_mapper(config)?
         })
     }
 
     /// Returns a checker that reports the findings about these workloads.
     #[must_use]
     pub fn with_scope(self, scope: Scope) -> Self {
-        Self { scope, ..self }
+        let mapper = self.mapper.map(|mapper| Box::new(mapper.with_scope(scope)));
+        Self {
+            scope,
+            mapper,
+            ..self
+        }
     }
 
     /// Returns a checker that leaves out the workloads and budgets that belong to no system. The map stays the same.
@@ -307,6 +333,14 @@ impl Checker {
                 finding.level = Level::Warning;
             }
         }
+
+        let deployments = Deployments {
+            inputs,
+            contents,
+            environments: &environments,
+            examiner: self,
+        };
+        advice::try_all(&deployments, &mut report);
         report.finish()
     }
 
@@ -401,6 +435,40 @@ impl Checker {
             systems[mapped[&stated.0]].statements.push(stated);
         }
         (systems, reports.into_iter().flatten().collect())
+    }
+}
+
+impl Examiner for Checker {
+    fn examine(
+        &self,
+        environment: &Environment,
+        name: Option<&str>,
+        objects: Vec<Arc<Object>>,
+    ) -> (Report, Applied) {
+        let (mapper, size) = (self.mapper.as_deref().unwrap_or(self), self.size(name));
+        let applied = Applied::new(environment, objects, &mapper.policies);
+        let judged_by = |checker: &Self| {
+            let mut report = joined(checker.judge(&applied));
+            small_cluster::remove_findings(size, &mut report);
+            report
+        };
+
+        let mut report = judged_by(mapper);
+        let settled = mapper
+            .mapping
+            .iter()
+            .flatten()
+            .filter(|fact| fact.is_in(name))
+            .collect();
+        gather::add_rows(&mut report, &applied, &gather::Configured { size, settled });
+        if self.has_own_settings {
+            report.diagnostics = judged_by(self).diagnostics;
+        }
+        (report, applied)
+    }
+
+    fn size(&self, name: Option<&str>) -> ClusterSize {
+        clusters::of(&self.cluster_sizes, name)
     }
 }
 

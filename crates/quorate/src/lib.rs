@@ -32,6 +32,7 @@ mod judge;
 mod map;
 mod model;
 mod output;
+mod trial;
 
 /// Where manifests come from: files, folders, standard input.
 pub mod input {

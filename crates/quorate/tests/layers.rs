@@ -46,6 +46,7 @@ fn the_checker_has_layers() {
             "judge",
             "map",
             "compare",
+            "trial",
             "output",
             "checker",
         ],

@@ -28,7 +28,7 @@ pub use model::fault::{Annotation, Fault};
 pub use model::input::{Content, ENDINGS, Input, MAX_SIZE, Renderer, STDIN};
 pub use model::loaded::{Loaded, UnreadSource};
 pub use model::note::{Note, NoteKind, Problem};
-pub use model::object::{KindFilter, Object};
+pub use model::object::{KindFilter, Object, Written};
 pub use model::paths::{absolute, relative};
 pub use model::place::Place;
 pub use releases::configured::{ConfiguredRelease, environment};

@@ -1,4 +1,5 @@
-//! Leaves out the findings that a baseline or another revision already has.
+//! Compares findings with a baseline or another revision, and objects before and after a change.
 
 pub(crate) mod baseline;
 pub(crate) mod change;
+pub(crate) mod standing;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 use operators::codes::MALFORMED;
 use policy::ensemble::ENSEMBLE_SUBJECT;
+use serde_json::{Value, json};
 use sources::{Content, Input, Place};
 
 use crate::deployment::grouping::Environments;
@@ -40,6 +41,11 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
                 Some(other) if other.policy != diagnostic.policy => {
                     other.also_by.push(diagnostic.policy);
                 }
+                // Each shard of a custom resource needs a budget of its own.
+                Some(other) if other.creates.is_some() && diagnostic.creates.is_some() => {
+                    other.level = other.level.max(diagnostic.level);
+                    create_both(other, diagnostic);
+                }
                 // Both a budget and its workload report a misfit. The higher level counts.
                 Some(other)
                     if (other.level, other.fixable())
@@ -51,6 +57,19 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
                 }
             }
         }
+    }
+}
+
+/// Lets the fix of a finding also create the object of another one.
+fn create_both(finding: &mut Diagnostic, other: Diagnostic) {
+    let (Some(own), Some(more)) = (&mut finding.creates, other.creates) else {
+        return;
+    };
+    if let Some(items) = own.get_mut("items").and_then(Value::as_array_mut) {
+        items.push(more);
+    } else if *own != more {
+        *own = json!({ "apiVersion": "v1", "kind": "List", "items": [own.take(), more] });
+        finding.advice = "create these PodDisruptionBudgets; the operator creates none".into();
     }
 }
 

@@ -8,6 +8,7 @@ use serde_json::Value;
 use sources::{Fault, Place};
 use workload::edit::Edit;
 
+use crate::model::repair::{Needs, Repair, Rewrite};
 use crate::model::variant;
 
 /// A finding of a policy, or of the checker itself, with its place in the manifests.
@@ -59,8 +60,12 @@ pub struct Diagnostic {
     pub(crate) document: Option<usize>,
     /// The edits of the judged object that fix it; may be empty.
     pub edits: Vec<Edit>,
-    /// An object whose creation fixes it.
+    /// An object whose creation fixes it; a `List` if it takes several.
     pub creates: Option<Value>,
+    /// The way in which `quorate fix` removes it.
+    pub(crate) repair: Repair,
+    /// The room that the cluster needs only after the fix.
+    pub(crate) needs: Needs,
     /// The reason why the report only counts it.
     pub(crate) hidden: Option<Hidden>,
 }
@@ -163,6 +168,8 @@ impl Diagnostic {
             document: None,
             edits: Vec::new(),
             creates: None,
+            repair: Repair::default(),
+            needs: Needs::default(),
             hidden: None,
         }
     }
@@ -195,6 +202,19 @@ impl Diagnostic {
     /// Returns the object that the rule judged. It may be another one than the object with the fault.
     pub(crate) fn judged(&self) -> &ObjectRef {
         self.judged.as_ref().unwrap_or(&self.object)
+    }
+
+    /// Returns its fix as a change to the document of its object.
+    pub(crate) fn rewrite(&self) -> Option<Rewrite> {
+        match &self.creates {
+            Some(object) => Some(Rewrite::Add(object.clone())),
+            None => self.fixable().then(|| Rewrite::Edit(self.edits.clone())),
+        }
+    }
+
+    /// Returns what the cluster needs only after the fix, such as `needs 3 nodes`.
+    pub fn needs(&self) -> Option<String> {
+        (self.needs != Needs::default()).then(|| self.needs.to_string())
     }
 
     /// Returns whether it comes with a change that fixes it.

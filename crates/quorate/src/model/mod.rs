@@ -4,6 +4,7 @@ pub(crate) mod diagnostic;
 pub(crate) mod effect;
 pub(crate) mod evidence;
 pub(crate) mod preset;
+pub(crate) mod repair;
 pub(crate) mod report;
 pub(crate) mod scope;
 pub(crate) mod survival;

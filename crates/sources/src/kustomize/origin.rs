@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::helm::charts::{ChartName, other_version};
 use crate::kustomize::file::{Kustomization, ORIGIN, documents, shown};
 use crate::kustomize::inflate::Inflated;
-use crate::model::object::Object;
+use crate::model::object::{Object, Written};
 use crate::model::paths::absolute;
 use crate::model::place::Place;
 use crate::read::rendered::{RenderedFrom, Spot};
@@ -191,6 +191,36 @@ impl RenderedFrom for BuiltFrom {
             place.kustomizations.push(Arc::from(self.folder.as_str()));
         }
         Some(place)
+    }
+
+    fn layers(&self, object: &Object, resource: &Self::File) -> Vec<Written> {
+        let is_kind = |document: &&Document| document.value["kind"] == object.identity.kind;
+        // For a rendered chart or a generator, it is the kustomization.
+        let Some(resource) = resource.as_deref().filter(is_kind) else {
+            return Vec::new();
+        };
+
+        // A patch with a target may be for other objects, too, so only those that name the object count.
+        let names = [
+            name(&resource.value),
+            object.identity.name.as_deref().unwrap_or_default(),
+        ];
+        let is_own = |name: &str| names.contains(&name);
+        let in_files = self.patches.iter().rev().filter(|patch| {
+            patch.inside.is_none()
+                && (patch.target.is_null() || patch.target["name"].as_str().is_some_and(is_own))
+        });
+        let patches = in_files
+            .flat_map(|patch| &patch.objects)
+            .filter(is_kind)
+            .filter(|patch| is_own(name(&patch.value)));
+
+        let layer = |document: &Document| Written {
+            file: document.source_name().into(),
+            index: document.place().index(),
+            value: document.value.clone(),
+        };
+        [resource].into_iter().chain(patches).map(layer).collect()
     }
 
     fn is_partial(&self) -> bool {

@@ -38,6 +38,17 @@ pub struct Object {
     pub(crate) origin: Option<Box<dyn Origin>>,
 }
 
+/// A document that kustomize builds an object from: its resource, or a strategic merge patch in a file of its own.
+#[derive(Debug, Clone)]
+pub struct Written {
+    /// The name of the file in reports.
+    pub file: Arc<str>,
+    /// The index of the document in the file.
+    pub index: usize,
+    /// The document as it is written.
+    pub value: Value,
+}
+
 /// The files that a rendered or changed object comes from.
 pub(crate) trait Origin: Send + Sync {
     /// Returns the place that a person edits to change the field at a JSON Pointer.
@@ -46,6 +57,11 @@ pub(crate) trait Origin: Send + Sync {
     /// Returns the index of a document in a file, if an edit of that document changes the object.
     fn document(&self) -> Option<usize> {
         None
+    }
+
+    /// See [`Object::layers`].
+    fn layers(&self, _: &Object) -> Vec<Written> {
+        Vec::new()
     }
 
     /// Returns whether other objects of the same origin could not be rendered.
@@ -89,6 +105,14 @@ impl Object {
             Some(origin) => origin.document(),
             None => (&*self.file != STDIN).then(|| self.fields.index()),
         }
+    }
+
+    /// Returns the resource of the object and then its patches, if kustomize builds it from a plain file.
+    pub fn layers(&self) -> Vec<Written> {
+        self.origin
+            .as_ref()
+            .map(|origin| origin.layers(self))
+            .unwrap_or_default()
     }
 
     /// Returns whether other objects of the same kustomization are unknown.

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::model::input::Input;
 use crate::model::loaded::Loaded;
 use crate::model::note::{Note, NoteKind};
-use crate::model::object::{Object, Origin};
+use crate::model::object::{Object, Origin, Written};
 use crate::model::place::Place;
 use crate::read::admit::{Drafts, admit};
 
@@ -56,6 +56,11 @@ pub(crate) trait RenderedFrom: Send + Sync + 'static {
     /// Returns the place that a person edits to change a field of an object, if it is known.
     fn place(&self, object: &Object, file: &Self::File, pointer: &str) -> Option<Place>;
 
+    /// See [`Object::layers`].
+    fn layers(&self, _: &Object, _: &Self::File) -> Vec<Written> {
+        Vec::new()
+    }
+
     /// Returns whether some objects could not be rendered.
     fn is_partial(&self) -> bool {
         false
@@ -77,6 +82,10 @@ impl<F: RenderedFrom> Origin for RenderedOrigin<F> {
     fn place(&self, object: &Object, pointer: &str) -> Place {
         let place = self.files.place(object, &self.file, pointer);
         place.unwrap_or_else(|| object.input_place())
+    }
+
+    fn layers(&self, object: &Object) -> Vec<Written> {
+        self.files.layers(object, &self.file)
     }
 
     fn is_partial(&self) -> bool {

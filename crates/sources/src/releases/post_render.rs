@@ -423,6 +423,10 @@ impl Origin for Changed {
         })
     }
 
+    fn layers(&self, _: &Object) -> Vec<crate::model::object::Written> {
+        self.object.layers()
+    }
+
     fn document(&self) -> Option<usize> {
         self.object.document().filter(|_| !self.is_edited)
     }

@@ -1,6 +1,8 @@
 //! The report as JSON: a stable interface, described in `docs/json.md`.
 
+use std::collections::HashSet;
 use std::io::{self, Write};
+use std::ptr;
 
 use policy::{Level, ObjectRef};
 use serde::Serialize;
@@ -128,9 +130,14 @@ fn write_all(
         .filter(|note| notes || note.kind == NoteKind::NotJudged)
         .map(note)
         .collect();
+    let fixed = fixed(report);
     let document = Document {
         schema: SCHEMA,
-        findings: report.diagnostics.iter().map(finding).collect(),
+        findings: report
+            .diagnostics
+            .iter()
+            .map(|it| finding(it, fixed.contains(&ptr::from_ref(it))))
+            .collect(),
         problems: report.problems.iter().map(problem).collect(),
         notes: (notes || !shown.is_empty()).then_some(shown),
         systems: report.systems.iter().map(system).collect(),
@@ -153,7 +160,20 @@ fn place(place: Option<&Place>) -> PlaceEntry<'_> {
     }
 }
 
-fn finding(diagnostic: &Diagnostic) -> FindingEntry<'_> {
+/// Returns the findings that `quorate fix` would fix.
+#[cfg(not(target_family = "wasm"))]
+fn fixed(report: &Report) -> HashSet<*const Diagnostic> {
+    let fixes = crate::output::fix::fixes(report, |file| std::fs::read_to_string(file));
+    let findings = fixes.files.into_iter().flat_map(|file| file.findings);
+    findings.map(ptr::from_ref).collect()
+}
+
+#[cfg(target_family = "wasm")]
+fn fixed(_: &Report) -> HashSet<*const Diagnostic> {
+    HashSet::new()
+}
+
+fn finding(diagnostic: &Diagnostic, fixable: bool) -> FindingEntry<'_> {
     FindingEntry {
         policy: &diagnostic.policy,
         code: &diagnostic.code,
@@ -165,7 +185,7 @@ fn finding(diagnostic: &Diagnostic) -> FindingEntry<'_> {
         why: &diagnostic.why,
         advice: &diagnostic.advice,
         see: diagnostic.see.as_deref(),
-        fixable: diagnostic.fixable(),
+        fixable,
         kustomizations: diagnostic
             .place
             .kustomizations

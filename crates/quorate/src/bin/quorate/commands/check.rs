@@ -54,6 +54,14 @@ pub(crate) fn run(args: &CheckArgs) -> Result<u8> {
         Baseline::read(&file)?.apply(&mut report);
     }
 
+    if args
+        .format
+        .iter()
+        .any(|output| matches!(output.format, Format::Json | Format::Sarif))
+    {
+        quorate::fix::withhold_new_objects(&mut report, &args.inputs.paths);
+    }
+
     let fail_on = match args.fail_on {
         Some(FailOn::Error) => Level::Error,
         Some(FailOn::Warning) => Level::Warning,

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, Write};
-use std::path::PathBuf;
 
 use anyhow::Result;
 use quorate::report::safe;
@@ -23,7 +22,8 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
     loop {
         round += 1;
         let (_, mut report) = args.inputs.check(None, Ok)?;
-        let mut left = withhold_new_objects(&mut report, &args.inputs.paths);
+        fix::withhold_new_objects(&mut report, &args.inputs.paths);
+        let mut left = Vec::new();
 
         let fixes = fix::fixes(&report, |file| fs::read_to_string(file));
         for (finding, reason) in &fixes.left {
@@ -32,6 +32,7 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
         }
 
         if args.diff {
+            left.extend(needs_lines(&fixes));
             write_lines(&mut io::stderr(), &left)?;
             return print(|out| {
                 fixes.files.iter().try_for_each(|file| {
@@ -45,7 +46,11 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
         let mut has_failed = !report.problems.is_empty();
         for file in &fixes.files {
             match file.write() {
-                Ok(()) => fixed.extend(file.findings.iter().map(|finding| fixed_line(finding))),
+                Ok(()) => fixed.extend(
+                    file.findings
+                        .iter()
+                        .map(|finding| fixed_line(file.name, finding)),
+                ),
                 Err(error) => {
                     has_failed = true;
                     left.push(safe(&format!("{error:#}")));
@@ -61,34 +66,30 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
     }
 }
 
-/// Takes away the fixes that create an object which a file nearby may already have. Returns a line for each.
-fn withhold_new_objects(report: &mut Report, paths: &[PathBuf]) -> Vec<String> {
-    let mut lines = Vec::new();
-    for finding in &mut report.diagnostics {
-        if let Some(other) = fix::unread_neighbour(finding, paths) {
-            let reason = format!(
-                "{} may have such an object, and was not checked; give the folder",
-                other.display()
-            );
-            lines.push(left_line(finding, reason));
-            finding.creates = None;
-        }
-    }
-    lines
+fn fixed_line(file: &str, finding: &Diagnostic) -> String {
+    let needs = finding
+        .needs()
+        .map(|needs| format!(" ({needs})"))
+        .unwrap_or_default();
+    safe(&format!(
+        "{file}: {}: fixed {}{needs}",
+        finding.object.spoken(),
+        finding.code
+    ))
 }
 
-fn fixed_line(finding: &Diagnostic) -> String {
-    let Diagnostic {
-        place,
-        object,
-        code,
-        ..
-    } = finding;
-    safe(&format!(
-        "{}: {}: fixed {code}",
-        place.file,
-        object.spoken()
-    ))
+/// Returns a line for each change that needs more nodes or zones.
+fn needs_lines(fixes: &fix::Fixes<'_>) -> Vec<String> {
+    let findings = fixes.files.iter().flat_map(|file| &file.findings);
+    let line = |finding: &&Diagnostic| {
+        let (file, object) = (&finding.place.file, finding.object.spoken());
+        Some(safe(&format!(
+            "{file}: {object}: the fix of {} {}",
+            finding.code,
+            finding.needs()?
+        )))
+    };
+    findings.filter_map(line).collect()
 }
 
 fn left_line(finding: &Diagnostic, reason: impl std::fmt::Display) -> String {

@@ -1,306 +1,17 @@
-//! Applies the fixes of findings to the text of manifests. Everything else stays as it is, byte for byte.
+//! Edits the text of one YAML document. Everything else stays as it is, byte for byte.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-use std::fs;
-use std::io::{self, Write};
 use std::ops::Range;
-#[cfg(unix)]
-use std::os::unix::fs::MetadataExt;
-use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
 use manifest::parse;
 use serde_json::{Map, Value, json};
-use tempfile::NamedTempFile;
 use workload::edit::{self, Edit, one_line_yaml};
-use workload::path::Segment;
 use yamlpath::{Component, FeatureKind, Route};
 
-use crate::judge::immutable::refusal;
-use crate::model::diagnostic::Diagnostic;
-use crate::model::report::Report;
-
-/// The reason why a file that is rendered stays as it is.
-const RENDERED: &str = "the object is rendered from a chart or a kustomization";
 /// The reason why a file stays as it is if only its text, but not its meaning, can be changed.
 const UNSAFE: &str = "the change would affect other parts of the file, such as an alias";
 
-/// The changes to manifests.
-#[derive(Debug, Default)]
-pub struct Fixes<'a> {
-    /// The files that change.
-    pub files: Vec<FixedFile<'a>>,
-    /// The findings with a fix that cannot be applied safely, each with the reason.
-    pub left: Vec<(&'a Diagnostic, String)>,
-}
-
-/// A file with its fixes.
-#[derive(Debug)]
-pub struct FixedFile<'a> {
-    /// Its path, as in the report.
-    pub name: &'a str,
-    /// The text before.
-    pub old: String,
-    /// The text with the fixes.
-    pub new: String,
-    /// The findings that are fixed.
-    pub findings: Vec<&'a Diagnostic>,
-}
-
-/// Returns the changes that fix the findings of a report. `read` returns the text of a file. It changes no file.
-pub fn fixes(report: &Report, read: impl Fn(&str) -> io::Result<String>) -> Fixes<'_> {
-    let mut fixes = Fixes::default();
-    let mut files: BTreeMap<&str, Vec<&Diagnostic>> = BTreeMap::new();
-    for diagnostic in report
-        .diagnostics
-        .iter()
-        .filter(|diagnostic| diagnostic.fixable())
-    {
-        match diagnostic.document {
-            Some(_) => files
-                .entry(&diagnostic.place.file)
-                .or_default()
-                .push(diagnostic),
-            None => fixes.left.push((diagnostic, RENDERED.to_owned())),
-        }
-    }
-    for (name, findings) in files {
-        let old = match read(name) {
-            Ok(text) => text,
-            Err(error) => {
-                fixes.left.extend(
-                    findings
-                        .into_iter()
-                        .map(|finding| (finding, format!("the file cannot be read: {error}"))),
-                );
-                continue;
-            }
-        };
-        let file = fix_file(name, old, findings, &mut fixes.left);
-        fixes
-            .files
-            .extend(Some(file).filter(|file| file.new != file.old));
-    }
-    fixes
-}
-
-/// Returns a file beside that of the finding which may have the object that the fix would create. `given` are the paths that were checked. If
-/// they name the folder, its other files are known.
-pub fn unread_neighbour(finding: &Diagnostic, given: &[PathBuf]) -> Option<PathBuf> {
-    let kind = finding.creates.as_ref()?.get("kind")?.as_str()?;
-    let given: Vec<PathBuf> = given
-        .iter()
-        .filter_map(|path| fs::canonicalize(path).ok())
-        .collect();
-    let file = fs::canonicalize(Path::new(&*finding.place.file))
-        .ok()
-        .filter(|file| given.contains(file))?;
-    let is_manifest = |other: &Path| {
-        other
-            .extension()
-            .is_some_and(|ending| ["yaml", "yml"].iter().any(|known| ending == *known))
-    };
-    let mut others = fs::read_dir(file.parent()?)
-        .ok()?
-        .flatten()
-        .map(|entry| entry.path());
-    let other = others.find(|other| {
-        !given.contains(other)
-            && is_manifest(other)
-            && fs::read_to_string(other).is_ok_and(|text| text.contains(kind))
-    });
-    Some(Path::new(&*finding.place.file).with_file_name(other?.file_name()?))
-}
-
-/// Returns a file with the fixes of these findings. Other findings go to `left`, each with the reason.
-fn fix_file<'a>(
-    name: &'a str,
-    old: String,
-    findings: Vec<&'a Diagnostic>,
-    left: &mut Vec<(&'a Diagnostic, String)>,
-) -> FixedFile<'a> {
-    let documents = documents(&old);
-    let mut by_document: BTreeMap<usize, Vec<&Diagnostic>> = BTreeMap::new();
-    for finding in findings {
-        by_document
-            .entry(finding.document.unwrap_or_default())
-            .or_default()
-            .push(finding);
-    }
-    let (mut new, mut fixed, mut created) = (old.clone(), Vec::new(), Vec::new());
-    // A change moves the documents after it, so the last ones come first.
-    for (index, mut findings) in by_document.into_iter().rev() {
-        // Objects are added behind the changed document. Removing an item moves the items after it, so the last ones go first.
-        findings.sort_by_key(|finding| {
-            (
-                finding.creates.is_some(),
-                removed_item(finding).map(Reverse),
-            )
-        });
-        findings
-            .retain(|finding| finding.creates.is_none() || !created.contains(&&finding.creates));
-        created.extend(
-            findings
-                .iter()
-                .map(|finding| &finding.creates)
-                .filter(|object| object.is_some()),
-        );
-        let Some(Part { range, .. }) = documents.get(&index) else {
-            continue;
-        };
-        let mut text = old[range.clone()].to_owned();
-        if let Err(reason) = object(&text) {
-            left.extend(
-                findings
-                    .into_iter()
-                    .map(|finding| (finding, reason.clone())),
-            );
-            continue;
-        }
-        for finding in findings {
-            match fix(&text, finding) {
-                Ok(changed) => {
-                    text = changed;
-                    fixed.push(finding);
-                }
-                Err(reason) => left.push((finding, reason)),
-            }
-        }
-        new.replace_range(range.clone(), &text);
-    }
-    FixedFile {
-        name,
-        old,
-        new,
-        findings: fixed,
-    }
-}
-
-/// Returns the item of a list that the fix removes.
-fn removed_item(finding: &Diagnostic) -> Option<workload::Path> {
-    let is_item = |path: workload::Path| matches!(path.split_last(), Some((_, Segment::Index(_))));
-    finding.edits.iter().find_map(|edit| match edit {
-        Edit::Remove { path } if is_item(*path) => Some(*path),
-        _ => None,
-    })
-}
-
-/// A document in the text of a file.
-struct Part {
-    range: Range<usize>,
-    /// The line at which it begins, from 0.
-    line: usize,
-    /// The number of objects in it. A `List` can have many.
-    objects: usize,
-}
-
-/// Returns the documents of a file, by their indexes.
-fn documents(text: &str) -> BTreeMap<usize, Part> {
-    // The reader drops a byte order mark.
-    let mark = if text.starts_with('\u{feff}') {
-        '\u{feff}'.len_utf8()
-    } else {
-        0
-    };
-    let (mut documents, mut line, mut counted) = (BTreeMap::<usize, Part>::new(), 0, 0);
-    for document in parse("", text.as_bytes()).documents {
-        if let Some(part) = documents.get_mut(&document.place().index()) {
-            part.objects += 1;
-            continue;
-        }
-        let range = document.place().range();
-        let range = range.start + mark..range.end + mark;
-        line += text
-            .get(counted..range.start)
-            .unwrap_or_default()
-            .matches('\n')
-            .count();
-        counted = range.start;
-        documents.insert(
-            document.place().index(),
-            Part {
-                range,
-                line,
-                objects: 1,
-            },
-        );
-    }
-    documents
-}
-
-/// The lines of a file that the fix of one finding replaces.
-#[derive(Debug)]
-pub struct Replacement {
-    /// The first line that goes, from 1.
-    pub first: usize,
-    /// The line after the last one that goes.
-    pub end: usize,
-    /// The new lines.
-    pub text: String,
-}
-
-/// The texts of files with their documents; `None` if a file cannot be read.
-type Texts<'a> = BTreeMap<&'a str, Option<(String, BTreeMap<usize, Part>)>>;
-
-/// Returns the fix of each finding by itself, in their order. A finding without a safe fix gets `None`.
-pub fn replacements(report: &Report) -> Vec<Option<Replacement>> {
-    let mut texts = Texts::new();
-    report
-        .diagnostics
-        .iter()
-        .map(|finding| replacement(finding, &mut texts))
-        .collect()
-}
-
-fn replacement<'a>(finding: &'a Diagnostic, texts: &mut Texts<'a>) -> Option<Replacement> {
-    let index = finding.document.filter(|_| finding.fixable())?;
-    let file = texts.entry(&finding.place.file).or_insert_with_key(|name| {
-        let text = fs::read_to_string(name).ok()?;
-        let documents = documents(&text);
-        Some((text, documents))
-    });
-    let (text, documents) = file.as_ref()?;
-    // Otherwise, each finding would take the time to read the whole `List`.
-    let Part { range, line, .. } = documents.get(&index).filter(|part| part.objects == 1)?;
-    let old = &text[range.clone()];
-    let new = fix(old, finding).ok()?;
-    let (old, new): (Vec<_>, Vec<_>) = (
-        old.split_inclusive('\n').collect(),
-        new.split_inclusive('\n').collect(),
-    );
-    let before = old
-        .iter()
-        .zip(&new)
-        .take_while(|(old, new)| old == new)
-        .count();
-    let after = old[before..]
-        .iter()
-        .rev()
-        .zip(new[before..].iter().rev())
-        .take_while(|(old, new)| old == new)
-        .count();
-    let text = new[before..new.len() - after].concat();
-    Some(Replacement {
-        first: line + before + 1,
-        end: line + old.len() - after + 1,
-        text,
-    })
-}
-
-/// Returns the text of a document with the fix of one finding, or the reason why it cannot be applied.
-fn fix(text: &str, finding: &Diagnostic) -> Result<String, String> {
-    match &finding.creates {
-        Some(object) => add(text, object),
-        None => match refusal(&finding.object, &finding.edits) {
-            Some(reason) => Err(reason),
-            None => change(text, &finding.edits),
-        },
-    }
-}
-
 /// Returns the text of a document with these edits applied. The result is read again: it must be the edited object.
-fn change(text: &str, edits: &[Edit]) -> Result<String, String> {
+pub(crate) fn change(text: &str, edits: &[Edit]) -> Result<String, String> {
     let mut wanted = object(text)?;
     if adds_to_a_single_member(&wanted, edits) {
         return Err(
@@ -341,7 +52,7 @@ fn adds_to_a_single_member(object: &Value, edits: &[Edit]) -> bool {
 }
 
 /// Returns the object in the text of a document, or the reason why it cannot be changed.
-fn object(text: &str) -> Result<Value, String> {
+pub(crate) fn object(text: &str) -> Result<Value, String> {
     if text.trim_start().starts_with('{') {
         return Err("the object is written as JSON".to_owned());
     }
@@ -572,7 +283,7 @@ fn route(value: &Value, pointer: &str) -> Route<'static> {
 }
 
 /// Returns the text of a document with an object as a new document behind it.
-fn add(text: &str, object: &Value) -> Result<String, String> {
+pub(crate) fn add(text: &str, object: &Value) -> Result<String, String> {
     if text.trim_start().starts_with('{') {
         return Err("the object is written as JSON".to_owned());
     }
@@ -585,30 +296,6 @@ fn add(text: &str, object: &Value) -> Result<String, String> {
         line_end
     };
     Ok([text, gap, &yaml].concat())
-}
-
-impl FixedFile<'_> {
-    /// Replaces the file. At any moment, there is either the old one or the new one.
-    ///
-    /// # Errors
-    /// The file cannot be written.
-    pub fn write(&self) -> Result<()> {
-        let write = || -> Result<()> {
-            // A link stays a link.
-            let path = fs::canonicalize(self.name)?;
-            let metadata = fs::metadata(&path)?;
-            anyhow::ensure!(!metadata.permissions().readonly(), "it is read-only");
-            let mut file = NamedTempFile::new_in(path.parent().unwrap_or(Path::new(".")))?;
-            file.write_all(self.new.as_bytes())?;
-            file.as_file().set_permissions(metadata.permissions())?;
-            #[cfg(unix)]
-            std::os::unix::fs::fchown(file.as_file(), Some(metadata.uid()), Some(metadata.gid()))?;
-            file.as_file().sync_all()?;
-            file.persist(&path)?;
-            Ok(())
-        };
-        write().with_context(|| format!("cannot write {}", self.name))
-    }
 }
 
 #[cfg(test)]
@@ -707,19 +394,6 @@ mod tests {
         }
         let commented = "b:\n  # why\n  c: 1 # why\nd: 1\n";
         assert!(change(commented, &[Edit::remove(Path::fields("b.c"))]).is_err());
-    }
-
-    #[test]
-    fn documents_are_found_in_the_text() {
-        let text = "\u{feff}# a\nkind: A\n---\nkind: B\n--- # c\nkind: C";
-        let found: Vec<_> = documents(text)
-            .into_values()
-            .map(|part| (part.line, &text[part.range]))
-            .collect();
-        assert_eq!(
-            found,
-            [(0, "# a\nkind: A\n"), (3, "kind: B\n"), (5, "kind: C")]
-        );
     }
 
     #[test]

@@ -1,0 +1,234 @@
+//! Makes the changes of all findings in the texts of their files, and writes these.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::fs;
+use std::io::{self, Write};
+#[cfg(unix)]
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+use tempfile::NamedTempFile;
+use workload::edit::Edit;
+use workload::path::Segment;
+
+use crate::judge::immutable::refusal;
+use crate::model::diagnostic::Diagnostic;
+use crate::model::repair::{Repair, Rewrite, items};
+use crate::model::report::Report;
+use crate::output::fix::documents::{Part, documents};
+use crate::output::fix::yaml;
+
+/// The reason why a file that is rendered stays as it is.
+const RENDERED: &str = "the object is rendered from a chart, or changed by its deployer";
+
+/// The changes to manifests.
+#[derive(Debug, Default)]
+pub struct Fixes<'a> {
+    /// The files that change.
+    pub files: Vec<FixedFile<'a>>,
+    /// The findings with a fix that cannot be applied safely, each with the reason.
+    pub left: Vec<(&'a Diagnostic, String)>,
+}
+
+/// A file with its fixes.
+#[derive(Debug)]
+pub struct FixedFile<'a> {
+    /// Its path, as in the report.
+    pub name: &'a str,
+    /// The text before.
+    pub old: String,
+    /// The text with the fixes.
+    pub new: String,
+    /// The findings that are fixed.
+    pub findings: Vec<&'a Diagnostic>,
+}
+
+/// Returns the changes that fix the findings of a report. `read` returns the text of a file. It changes no file.
+pub fn fixes(report: &Report, read: impl Fn(&str) -> io::Result<String>) -> Fixes<'_> {
+    // Objects are added behind the changed document. Removing an item moves the items after it, so the last ones go first.
+    let mut findings: Vec<&Diagnostic> = report.diagnostics.iter().collect();
+    findings.sort_by_key(|finding| {
+        (
+            finding.creates.is_some(),
+            removed_item(finding).map(Reverse),
+        )
+    });
+
+    let (mut drafts, mut left) = (BTreeMap::new(), Vec::new());
+    for finding in findings {
+        let result = changes(finding).map(|changes| make(&mut drafts, finding, changes?, &read));
+        if let Some(Err(reason)) = result {
+            left.push((finding, reason));
+        }
+    }
+
+    let files = drafts.into_iter().map(|(name, draft)| draft.finish(name));
+    Fixes {
+        files: files.filter(|file| file.new != file.old).collect(),
+        left,
+    }
+}
+
+/// A change, with the name of its file and the index of its document.
+type Change<'a> = (&'a str, usize, Rewrite);
+
+/// Returns the changes that fix a finding, or the reason why they must not be made. `None` if it has no fix.
+pub(super) fn changes(finding: &Diagnostic) -> Option<Result<Vec<Change<'_>>, String>> {
+    let changes = match &finding.repair {
+        Repair::Left(reason) => Err(reason.clone()),
+        Repair::Elsewhere(changes) => Ok(changes
+            .iter()
+            .map(|it| (&*it.file, it.document, it.rewrite.clone()))
+            .collect()),
+        Repair::AsAdvised => {
+            let rewrite = finding.rewrite()?;
+            let change = finding
+                .document
+                .map(|index| vec![(&*finding.place.file, index, rewrite)]);
+            change.ok_or_else(|| RENDERED.to_owned())
+        }
+    };
+    Some(refusal(&finding.object, &finding.edits).map_or(changes, Err))
+}
+
+/// Returns the text of a document after a change, or the reason why it cannot be made.
+pub(super) fn rewritten(text: &str, rewrite: &Rewrite) -> Result<String, String> {
+    match rewrite {
+        Rewrite::Edit(edits) => yaml::change(text, edits),
+        Rewrite::Add(new) => items(new)
+            .iter()
+            .try_fold(text.to_owned(), |text, new| yaml::add(&text, new)),
+    }
+}
+
+/// A file while it is changed.
+struct Draft<'a> {
+    old: String,
+    parts: BTreeMap<usize, Part>,
+    /// The new texts of documents, by their indexes.
+    texts: BTreeMap<usize, String>,
+    /// The objects that were added behind each document.
+    added: BTreeMap<usize, Vec<Value>>,
+    findings: Vec<&'a Diagnostic>,
+}
+
+/// Makes all changes of a finding, or none.
+fn make<'a>(
+    drafts: &mut BTreeMap<&'a str, Draft<'a>>,
+    finding: &'a Diagnostic,
+    changes: Vec<Change<'a>>,
+    read: impl Fn(&str) -> io::Result<String>,
+) -> Result<(), String> {
+    let mut texts: BTreeMap<(&str, usize), String> = BTreeMap::new();
+    for (name, index, rewrite) in &changes {
+        let draft = match drafts.entry(name) {
+            Entry::Occupied(draft) => draft.into_mut(),
+            Entry::Vacant(place) => {
+                let old =
+                    read(name).map_err(|error| format!("the file cannot be read: {error}"))?;
+                let parts = documents(&old);
+                place.insert(Draft {
+                    old,
+                    parts,
+                    texts: BTreeMap::new(),
+                    added: BTreeMap::new(),
+                    findings: Vec::new(),
+                })
+            }
+        };
+        let part = draft.parts.get(index).ok_or("the file has changed")?;
+        if part.objects > 1 {
+            return Err("the object is an item of a List".to_owned());
+        }
+
+        let old = &draft.old[part.range.clone()];
+        let text = texts
+            .get(&(*name, *index))
+            .or(draft.texts.get(index))
+            .map_or(old, String::as_str);
+        if let Rewrite::Add(new) = rewrite {
+            // Several overlays can miss the same object.
+            if draft
+                .added
+                .get(index)
+                .is_some_and(|added| added.contains(new))
+            {
+                continue;
+            }
+            yaml::object(old)?;
+        }
+        let text = rewritten(text, rewrite)?;
+        texts.insert((name, *index), text);
+    }
+
+    for (position, (name, index, rewrite)) in changes.into_iter().enumerate() {
+        let Some(draft) = drafts.get_mut(name) else {
+            continue;
+        };
+        draft
+            .texts
+            .extend(texts.remove(&(name, index)).map(|text| (index, text)));
+        if let Rewrite::Add(new) = rewrite {
+            draft.added.entry(index).or_default().push(new);
+        }
+        if position == 0 {
+            draft.findings.push(finding);
+        }
+    }
+    Ok(())
+}
+
+impl<'a> Draft<'a> {
+    fn finish(self, name: &'a str) -> FixedFile<'a> {
+        let (mut new, mut copied) = (String::new(), 0);
+        for (index, text) in &self.texts {
+            let range = &self.parts[index].range;
+            new.extend([&self.old[copied..range.start], text.as_str()]);
+            copied = range.end;
+        }
+        new.push_str(&self.old[copied..]);
+        FixedFile {
+            name,
+            old: self.old,
+            new,
+            findings: self.findings,
+        }
+    }
+}
+
+/// Returns the item of a list that the fix removes.
+fn removed_item(finding: &Diagnostic) -> Option<workload::Path> {
+    let is_item = |path: workload::Path| matches!(path.split_last(), Some((_, Segment::Index(_))));
+    finding.edits.iter().find_map(|edit| match edit {
+        Edit::Remove { path } if is_item(*path) => Some(*path),
+        _ => None,
+    })
+}
+
+impl FixedFile<'_> {
+    /// Replaces the file. At any moment, there is either the old one or the new one.
+    ///
+    /// # Errors
+    /// The file cannot be written.
+    pub fn write(&self) -> Result<()> {
+        let write = || -> Result<()> {
+            // A link stays a link.
+            let path = fs::canonicalize(self.name)?;
+            let metadata = fs::metadata(&path)?;
+            anyhow::ensure!(!metadata.permissions().readonly(), "it is read-only");
+            let mut file = NamedTempFile::new_in(path.parent().unwrap_or(Path::new(".")))?;
+            file.write_all(self.new.as_bytes())?;
+            file.as_file().set_permissions(metadata.permissions())?;
+            #[cfg(unix)]
+            std::os::unix::fs::fchown(file.as_file(), Some(metadata.uid()), Some(metadata.gid()))?;
+            file.as_file().sync_all()?;
+            file.persist(&path)?;
+            Ok(())
+        };
+        write().with_context(|| format!("cannot write {}", self.name))
+    }
+}

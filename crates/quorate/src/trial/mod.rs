@@ -1,0 +1,7 @@
+//! Tries advice before it is shown, and decides where `quorate fix` writes it.
+
+pub(crate) mod advice;
+mod change;
+pub(crate) mod deployment;
+mod overlays;
+pub(crate) mod rows;
