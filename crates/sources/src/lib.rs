@@ -31,6 +31,8 @@ pub use model::note::{Note, NoteKind, Problem};
 pub use model::object::{KindFilter, Object, Written};
 pub use model::paths::{absolute, relative};
 pub use model::place::Place;
+pub use model::reason::{Cause, Reason};
+pub use model::value::PLACEHOLDER;
 pub use releases::configured::{ConfiguredRelease, environment};
 pub use releases::installation::{Installation, Layer};
 pub use releases::values::Holder;

@@ -9,8 +9,8 @@ use crate::helm::charts::ChartName;
 use crate::kustomize::build::{self, RenderOptions};
 use crate::model::input::{Content, Input, Renderer};
 use crate::model::loaded::Loaded;
+use crate::model::reason::{Cause, Reason};
 use crate::read::file;
-use crate::read::rendered::NotRendered;
 use crate::releases::expand::Releases;
 use crate::releases::installation::Installation;
 
@@ -86,7 +86,8 @@ impl Loader<'_> {
                     Renderer::Helm => "helm template",
                 };
                 let command = format!("{program} {}", folder.display());
-                let NotRendered(reason) = NotRendered::new("--no-render is set", &command);
+                let reason =
+                    Reason::new(Cause::NotRendered, "--no-render is set").with_command(&command);
                 Loaded::not_rendered(position, input, &reason)
             }
             (Content::Skipped(kind, reason), _) => {

@@ -53,9 +53,10 @@ pub(crate) fn plan(inputs: Vec<(Input, PathBuf)>, named: &HashSet<PathBuf>) -> V
         let renders = match renderer(&real) {
             Some(Renderer::Helm) => {
                 named.contains(folder)
-                    || !folder
-                        .parent()
-                        .is_some_and(|parent| is_part_of(parent.ancestors()))
+                    || !kustomizations.charts.contains(folder)
+                        && !folder
+                            .parent()
+                            .is_some_and(|parent| is_part_of(parent.ancestors()))
             }
             Some(Renderer::Kustomize) => kustomizations.chosen.contains(folder),
             None => false,
@@ -108,12 +109,15 @@ struct Kustomizations {
     chosen: BTreeSet<PathBuf>,
     /// The components that no other refers to.
     unused: HashSet<PathBuf>,
+    /// The local charts that kustomizations render with their own values.
+    charts: HashSet<PathBuf>,
 }
 
 impl Kustomizations {
     fn read(folders: impl Iterator<Item = PathBuf>) -> Self {
         let mut all = BTreeMap::new();
         let (mut parts, mut unused) = (HashSet::new(), HashSet::new());
+        let mut charts = HashSet::new();
         let mut next: Vec<PathBuf> = folders.collect();
         while let Some(folder) = next.pop() {
             if all.contains_key(&folder) {
@@ -122,6 +126,13 @@ impl Kustomizations {
             let Some(kustomization) = Kustomization::read(&folder) else {
                 continue;
             };
+            charts.extend(
+                kustomization
+                    .charts()
+                    .iter()
+                    .filter_map(|chart| kustomization.local_chart(chart)),
+            );
+
             let own = kustomization.parts();
             next.extend(own.iter().filter(|part| part.is_dir()).cloned());
             parts.extend(own.iter().cloned());
@@ -136,6 +147,7 @@ impl Kustomizations {
             parts,
             chosen: BTreeSet::new(),
             unused,
+            charts,
         }
     }
 

@@ -150,8 +150,18 @@ fn reason(errors: &str) -> Option<String> {
         .skip_while(|other| *other != line)
         .collect::<Vec<_>>()
         .join(" ");
+    // Helm 4 writes the place of an error in a template, and below it the calls that lead to the cause.
+    let below = errors
+        .lines()
+        .skip_while(|other| other.trim() != line)
+        .skip(1);
+    let calls = below.take_while(|other| !other.trim().is_empty());
+    let cause = calls.filter(|other| other.starts_with("  ")).last();
+    let with_cause = cause.map(|cause| format!("{line}: {}", cause.trim()));
     let line = if line.ends_with(':') {
         list.as_str()
+    } else if let Some(with_cause) = &with_cause {
+        with_cause
     } else {
         line
     };
@@ -215,6 +225,12 @@ mod tests {
         assert_eq!(
             told("Error: values do not fit:\nzk:\n- replicas: got string\n"),
             "values do not fit: zk: - replicas: got string"
+        );
+        assert_eq!(
+            told(
+                "Error: zk/a.yaml:1:13\n  executing \"a\" at <.b>:\n    nil pointer\n\nUse --debug"
+            ),
+            "zk/a.yaml:1:13: nil pointer"
         );
         assert_eq!(reason("\n# Warning\n"), None);
     }

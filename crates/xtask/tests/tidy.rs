@@ -16,6 +16,7 @@ const OTHER_DATA: &[&str] = &[
     "admission-reviews",
     "chart",
     "demo",
+    "deployers",
     "ensembles",
     "openapi",
     "recorded",

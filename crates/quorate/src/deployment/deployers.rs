@@ -18,7 +18,10 @@ pub(crate) type Places = HashSet<(Arc<str>, Option<Location>)>;
 pub(crate) fn deployed(contents: &[Contents]) -> Places {
     let objects = || contents.iter().flatten();
     let deployers: Vec<_> = objects()
-        .filter(|object| operators::is_deployer(object.group(), &object.identity.kind))
+        .filter(|object| {
+            operators::is_deployer(object.group(), &object.identity.kind)
+                && object.deploys.get().is_none()
+        })
         .filter_map(|object| Some((object, folders(&object.value())?)))
         .collect();
     if deployers.is_empty() {

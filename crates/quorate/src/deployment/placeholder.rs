@@ -4,7 +4,8 @@ use serde_json::Value;
 use workload::Path;
 
 /// The beginnings and the ends of the placeholders that templates and delivery systems use.
-const PLACEHOLDERS: [(&str, &str); 9] = [
+const PLACEHOLDERS: [(&str, &str); 10] = [
+    (sources::PLACEHOLDER, ""),
     ("{", "}"),
     ("$(", ")"),
     ("((", "))"),

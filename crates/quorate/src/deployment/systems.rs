@@ -441,7 +441,7 @@ fn custom_resource(applied: &Applied, position: usize) -> Option<System> {
         .find(|(other, _)| *other == position);
     let unreadable = unreadable
         .map(|(_, error)| format!("Quorate cannot use {}: {}", error.path, error.problem));
-    let not_deployed = deploys.and_then(|deploys| deploys.as_ref().err()).cloned();
+    let not_deployed = deploys.and_then(|deploys| Some(deploys.as_ref().err()?.text.clone()));
     system.reason = not_deployed
         .or_else(|| how.map(str::to_owned))
         .or(unreadable)

@@ -57,7 +57,7 @@ impl From<UnreadSource> for System {
     fn from(unread: UnreadSource) -> Self {
         Self {
             chart: unread.chart,
-            ..Self::source(unread.name, unread.place, unread.reason)
+            ..Self::source(unread.name, unread.place, unread.reason.text)
         }
     }
 }

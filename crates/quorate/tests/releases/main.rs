@@ -4,6 +4,7 @@
     reason = "clippy takes helpers of tests for other code"
 )]
 
+mod cases;
 mod flux;
 
 use std::fs;

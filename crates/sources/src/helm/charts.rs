@@ -3,11 +3,13 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::fs::{self, File};
-use std::io::Read;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use flate2::read::GzDecoder;
 use tar::Archive;
+
+use crate::helm::version::{is_exact, order, satisfies};
 
 /// The most bytes that are read from a packed chart.
 const SIZE: u64 = 64 << 20;
@@ -19,7 +21,7 @@ pub struct ChartName {
     pub repository: String,
     /// Its name.
     pub name: String,
-    /// Its version, or a range such as `1.2.x`; empty for the newest one.
+    /// Its version, a range such as `1.2.x`, or a tag or digest in a registry; empty for the newest one.
     pub version: String,
 }
 
@@ -37,26 +39,57 @@ impl fmt::Display for ChartName {
 }
 
 impl ChartName {
-    /// Returns the name of the folder for the charts of its repository.
-    pub(crate) fn folder(&self) -> String {
-        let address = self
-            .repository
-            .split_once("://")
-            .map_or(self.repository.as_str(), |(_, address)| address);
-        let plain = |character: char| {
-            if character.is_ascii_alphanumeric() || character == '.' {
-                character
-            } else {
-                '-'
-            }
-        };
-        address
-            .trim_matches('/')
+    /// Returns the chart at an address in a registry, such as `oci://example.com/charts/zk`.
+    pub(crate) fn in_registry(address: &str, version: &str) -> Self {
+        let address = address.trim_end_matches('/');
+        let (repository, name) = address.rsplit_once('/').unwrap_or(("", address));
+        Self {
+            repository: repository.to_owned(),
+            name: name.to_owned(),
+            version: version.to_owned(),
+        }
+    }
+
+    /// Returns the chart with this name in a chart repository. In a registry, the name can begin with a path.
+    pub(crate) fn in_repository(address: &str, name: &str, version: &str) -> Self {
+        let address = address.trim_end_matches('/');
+        if address.starts_with("oci://") {
+            return Self::in_registry(&format!("{address}/{name}"), version);
+        }
+        Self {
+            repository: address.to_owned(),
+            name: name.to_owned(),
+            version: version.to_owned(),
+        }
+    }
+
+    /// Returns the end of its address in a registry, `@sha256:…` or `:latest`, if its version is no range.
+    pub(crate) fn reference(&self) -> Option<String> {
+        let version = self.version.as_str();
+        if !self.repository.starts_with("oci://") {
+            return None;
+        }
+        if let Some(at) = version.find("sha256:") {
+            return Some(format!("@{}", &version[at..]));
+        }
+
+        let is_tag = version
             .chars()
-            .map(plain)
-            .collect::<String>()
-            .trim_matches('.')
-            .to_owned()
+            .all(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(letter));
+        let is_range = matches!(version, "" | "x" | "X") || !order(version).0.is_empty();
+        (is_tag && !is_range).then(|| format!(":{version}"))
+    }
+
+    /// Returns the name of the folder for the charts of its repository.
+    /// The name of a file does not show a tag or a digest, so each has a folder of its own.
+    pub(crate) fn folder(&self) -> String {
+        let address = self.repository.split_once("://");
+        let address = address.map_or(self.repository.as_str(), |(_, address)| address);
+        let address = address.trim_matches('/').to_owned() + &self.reference().unwrap_or_default();
+
+        let is_plain = |letter: char| letter.is_ascii_alphanumeric() || letter == '.';
+        let folder = address.replace(|letter| !is_plain(letter), "-");
+        folder.trim_matches('.').to_owned()
     }
 }
 
@@ -67,6 +100,23 @@ pub(crate) struct Packed {
     pub(crate) version: String,
     /// Whether the version is the wanted one.
     pub(crate) is_wanted: bool,
+    /// Whether only its name says that it is the wanted chart: it may be that of another repository.
+    is_assumed: bool,
+}
+
+impl Packed {
+    /// Returns how it may differ from the wanted chart, for a note.
+    pub(crate) fn doubt(&self, wanted: &ChartName) -> Option<String> {
+        let judged = format!(
+            "judged with version {} of the chart {}",
+            self.version, wanted.name
+        );
+        if !self.is_wanted {
+            return Some(format!("{judged} instead of {}", wanted.version));
+        }
+        self.is_assumed
+            .then(|| format!("{judged}, which may not be that of {}", wanted.repository))
+    }
 }
 
 /// A folder of packed charts.
@@ -90,14 +140,30 @@ impl Default for Charts {
 }
 
 impl Charts {
+    /// Returns whether the folder has a chart without any doubt.
+    pub(crate) fn has(&self, wanted: &ChartName) -> bool {
+        self.find(wanted)
+            .is_some_and(|packed| packed.doubt(wanted).is_none())
+    }
+
     /// Returns the wanted version of a chart, or else the newest one.
     pub(crate) fn find(&self, wanted: &ChartName) -> Option<Packed> {
         let own = Some(wanted.folder()).filter(|folder| !folder.is_empty());
         let own = own.and_then(|folder| best(&self.0.join(folder), wanted));
+        let own = own.map(|packed| Packed {
+            is_wanted: packed.is_wanted || wanted.reference().is_some(),
+            ..packed
+        });
         if own.as_ref().is_some_and(|packed| packed.is_wanted) {
             return own;
         }
+
+        // Charts of two repositories often share a name and a range, but seldom a version.
         let by_hand = best(&self.0, wanted).filter(|packed| own.is_none() || packed.is_wanted);
+        let by_hand = by_hand.map(|packed| Packed {
+            is_assumed: wanted.repository.contains("://") && !is_exact(&wanted.version),
+            ..packed
+        });
         // The input does not always say which repository a chart is from.
         let anywhere = || {
             let folders = fs::read_dir(&self.0)
@@ -118,14 +184,6 @@ impl Charts {
     }
 }
 
-/// Returns that a chart was judged in another version than the wanted one.
-pub(crate) fn other_version(wanted: &ChartName, version: &str) -> String {
-    format!(
-        "judged with version {version} of the chart {} instead of {}",
-        wanted.name, wanted.version
-    )
-}
-
 /// Returns the wanted version of a chart in one folder, or else the newest one.
 fn best(folder: &Path, wanted: &ChartName) -> Option<Packed> {
     let files = fs::read_dir(folder)
@@ -143,7 +201,11 @@ fn best(folder: &Path, wanted: &ChartName) -> Option<Packed> {
             .trim_start_matches('v')
             .starts_with(|first: char| first.is_ascii_digit());
         is_version.then(|| Packed {
-            is_wanted: satisfies(&version, &wanted.version),
+            is_wanted: satisfies(
+                &version,
+                wanted.version.split('@').next().unwrap_or_default(),
+            ),
+            is_assumed: false,
             file,
             version,
         })
@@ -151,65 +213,11 @@ fn best(folder: &Path, wanted: &ChartName) -> Option<Packed> {
     charts.max_by_key(|packed| (packed.is_wanted, order(&packed.version)))
 }
 
-/// Returns the numbers of a version, and whether it is a release. Later versions are greater.
-fn order(version: &str) -> (Vec<u64>, bool) {
-    let version = version.trim_start_matches('v');
-    let version = version
-        .split_once('+')
-        .map_or(version, |(version, _)| version);
-    let (numbers, is_release) = version
-        .split_once('-')
-        .map_or((version, true), |(numbers, _)| (numbers, false));
-    (
-        numbers
-            .split('.')
-            .map(|number| number.parse().unwrap_or_default())
-            .collect(),
-        is_release,
-    )
-}
-
-/// Returns whether a version is in a range as Helm reads it. Of several conditions, each must be true.
-///
-/// Source: <https://github.com/Masterminds/semver#checking-version-constraints>.
-fn satisfies(version: &str, range: &str) -> bool {
-    let plain = |text: &str| text.trim().trim_start_matches('v').replace('_', "+");
-    // Nobody but the cluster knows the value of a variable.
-    if range.trim().is_empty() || range.contains("${") || plain(version) == plain(range) {
-        return true;
-    }
-    let (numbers, is_release) = order(version);
-    let meets = |condition: &str| {
-        let text = condition.trim_start_matches(['>', '<', '=', '^', '~', 'v']);
-        let operator = condition[..condition.len() - text.len()].trim_end_matches('v');
-        let parts = text.split(['-', '+']).next().unwrap_or_default().split('.');
-        let wanted: Vec<u64> = parts.map_while(|part| part.parse().ok()).collect();
-        let has_all = wanted.len() == 3;
-        let begins = |count: usize| numbers.iter().take(count).eq(wanted.iter().take(count));
-        match operator {
-            ">" => numbers > wanted,
-            ">=" => numbers >= wanted,
-            "<" => numbers < wanted,
-            "<=" => numbers <= wanted || begins(wanted.len()),
-            "^" => {
-                let first = wanted
-                    .iter()
-                    .position(|number| *number > 0)
-                    .unwrap_or(wanted.len().saturating_sub(1));
-                numbers >= wanted && begins(first + 1)
-            }
-            "~" => numbers >= wanted && begins(wanted.len().min(2)),
-            _ => !has_all && begins(wanted.len()),
-        }
-    };
-    let conditions = range.replace(',', " ");
-    // `>= 1.2` may have a space.
-    let conditions = ["> ", ">= ", "< ", "<= ", "^ ", "~ ", "= "]
-        .iter()
-        .fold(conditions, |text, operator| {
-            text.replace(operator, operator.trim_end())
-        });
-    (is_release || range.contains('-')) && conditions.split_whitespace().all(meets)
+/// Writes the files of a packed chart into a folder. Returns the folder of the chart in it.
+pub(crate) fn extract(file: &Path, folder: &Path) -> io::Result<PathBuf> {
+    Archive::new(GzDecoder::new(File::open(file)?).take(SIZE)).unpack(folder)?;
+    let chart = fs::read_dir(folder)?.next();
+    Ok(chart.ok_or(io::ErrorKind::NotFound)??.path())
 }
 
 /// Returns the text files of a packed chart, by their path in it.
@@ -248,38 +256,6 @@ pub(crate) fn unpack(file: &Path) -> HashMap<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_range_has_the_versions_that_helm_takes() {
-        let yes = [
-            ("1.2.3", ""),
-            ("v1.2.3", "1.2.3"),
-            ("1.2.3", "1.2.x"),
-            ("1.2.3", "1"),
-            ("1.2.3", "*"),
-            ("1.2.3", "${VERSION}"),
-            ("1.9.0", "^1.2.3"),
-            ("0.2.9", "^0.2.3"),
-            ("1.2.9", "~1.2.3"),
-            ("1.2.3", ">= 1.0.0, < 2.0.0"),
-            ("1.3.0-rc1", "1.3.0-rc1"),
-        ];
-        for (version, range) in yes {
-            assert!(satisfies(version, range), "{version} {range}");
-        }
-        let no = [
-            ("1.2.4", "1.2.3"),
-            ("1.3.0", "1.2.x"),
-            ("2.0.0", "^1.2.3"),
-            ("0.3.0", "^0.2.3"),
-            ("1.3.0", "~1.2.3"),
-            ("2.0.0", ">=1.0.0 <2.0.0"),
-            ("1.3.0-rc1", "1.x"),
-        ];
-        for (version, range) in no {
-            assert!(!satisfies(version, range), "{version} {range}");
-        }
-    }
 
     #[test]
     fn the_wanted_version_comes_before_the_newest() {

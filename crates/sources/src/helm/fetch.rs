@@ -6,7 +6,9 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::helm::charts::ChartName;
+use crate::helm::charts::{ChartName, unpack};
+use crate::helm::dependencies::FILE;
+use crate::model::json::{parse, text};
 use crate::program::on_path;
 
 /// Downloads a chart into the folder of its repository below `charts`.
@@ -27,14 +29,16 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
     );
     let folder = charts.join(chart.folder());
     fs::create_dir_all(&folder).with_context(|| format!("cannot write {}", folder.display()))?;
+    let download = tempfile::tempdir_in(&folder)?;
     let helm = on_path("helm").context("helm is not on the PATH")?;
     let mut command = Command::new(helm);
     command
         .arg("pull")
-        .arg(format!("--destination={}", folder.display()))
+        .arg(format!("--destination={}", download.path().display()))
         .stdin(Stdio::null());
     if repository.starts_with("oci://") {
-        command.arg(format!("{repository}/{name}"));
+        let reference = chart.reference().unwrap_or_default();
+        command.arg(format!("{repository}/{name}{reference}"));
     } else if repository.starts_with("http://") || repository.starts_with("https://") {
         command.arg(format!("--repo={repository}")).arg(name);
     } else {
@@ -43,7 +47,7 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
             charts.display()
         );
     }
-    if !version.is_empty() && !version.contains("${") {
+    if !version.is_empty() && !version.contains("${") && chart.reference().is_none() {
         command.arg(format!("--version={version}"));
     }
     let run = |command: &mut Command| command.output().context("cannot run helm");
@@ -60,6 +64,18 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
             .or(errors.lines().next())
             .unwrap_or("helm fails");
         bail!("{}", error.trim_start_matches("Error: "));
+    }
+
+    // Helm names the file after the tag or the digest, if it gets one.
+    for file in fs::read_dir(download.path())? {
+        let file = file?.path();
+        let content = unpack(&file).remove(FILE).and_then(|text| parse(&text));
+        let version = content
+            .as_ref()
+            .and_then(|content| text(content, "/version"));
+        let version = version.filter(|version| !version.contains(['/', '\\']));
+        let version = version.context("the download is no chart")?;
+        fs::rename(&file, folder.join(format!("{name}-{version}.tgz")))?;
     }
     Ok(folder)
 }

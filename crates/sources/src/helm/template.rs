@@ -1,25 +1,27 @@
 //! Renders Helm charts, and finds the line of the template that writes a field of the result.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 use std::ffi::OsString;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::{fs, io};
 
-use cluster::resources::{KUBERNETES_VERSION, served_by_default};
+use cluster::resources::KUBERNETES_VERSION;
 use manifest::{Location, Source};
 use serde_json::Value;
-use walkdir::WalkDir;
 
-use crate::helm::charts::{ChartName, Charts};
+use crate::helm::capabilities::{as_in_cluster, served};
+use crate::helm::charts::{Charts, extract};
+use crate::helm::dependencies;
+use crate::model::json::{is_set, plain, read, texts};
 use crate::model::object::Object;
-use crate::model::paths::name_of;
+use crate::model::paths::{name_of, normal};
 use crate::model::place::Place;
+use crate::model::reason::{Cause, Reason};
 use crate::program::{arguments, on_path, run};
-use crate::read::rendered::{NotRendered, RenderedFrom, Spot};
+use crate::read::rendered::{RenderedFrom, Spot};
 
-/// The name of the file that makes a folder a chart.
-pub(crate) const FILE: &str = "Chart.yaml";
+pub(crate) use crate::helm::dependencies::FILE;
 
 /// Returns whether a file, given by its path in a chart, is a part of the chart.
 pub(crate) fn is_part(path: &Path) -> bool {
@@ -33,187 +35,117 @@ pub(crate) fn is_part(path: &Path) -> bool {
     }
 }
 
-/// Returns the content of a YAML file, or `Null`. Helm reports the errors in it.
-fn read(file: &Path) -> Value {
-    let text = fs::read(file).unwrap_or_default();
-    manifest::parse("", &text)
-        .documents
-        .into_iter()
-        .next()
-        .map(|document| document.value)
-        .unwrap_or_default()
+/// The settings of a release besides its values.
+#[derive(Clone, Default)]
+pub(crate) struct HelmOptions {
+    /// The version of Kubernetes, if the deployer names one.
+    pub(crate) kube_version: Option<String>,
+    /// The API versions that the cluster serves besides those of Kubernetes.
+    pub(crate) api_versions: Vec<String>,
+    /// Whether the deployer runs `helm template`, which also offers removed API versions to the chart.
+    pub(crate) is_offline: bool,
+    pub(crate) skips_schema: bool,
+    pub(crate) skips_hooks: bool,
+    /// Whether the values take the place of the chart's `values.yaml`.
+    pub(crate) replaces_defaults: bool,
+    /// Whether values can be placeholders for parameters that are not known.
+    pub(crate) has_placeholders: bool,
 }
 
-/// Returns the dependencies of the chart that do not lie in its folder `charts`.
-fn missing_dependencies(folder: &Path) -> Vec<ChartName> {
-    let vendored: Vec<String> = fs::read_dir(folder.join("charts"))
-        .into_iter()
-        .flatten()
-        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
-        .collect();
-    let files = [
-        read(&folder.join(FILE)),
-        read(&folder.join("requirements.yaml")),
-    ];
-    let dependencies = files
-        .iter()
-        .filter_map(|value| value.get("dependencies")?.as_array())
-        .flatten();
-    let text = |dependency: &Value, key| {
-        dependency
-            .get(key)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-            .to_owned()
-    };
-    let is_vendored = |name: &str| {
-        let is_it = |file: &String| {
-            file.strip_prefix(name)
-                .is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
-        };
-        vendored.iter().any(is_it)
-    };
-    let dependencies = dependencies.map(|dependency| ChartName {
-        repository: text(dependency, "repository"),
-        name: text(dependency, "name"),
-        version: text(dependency, "version"),
-    });
-    dependencies
-        .filter(|chart| !is_vendored(&chart.name))
-        .collect()
-}
-
-/// The most charts inside each other.
-const DEPTH: usize = 8;
-
-/// Copies the chart in a folder to `copy`, with its dependencies: those in other folders (`file://`), and packed ones.
-///
-/// # Errors
-/// A dependency that is nowhere, or is no chart.
-fn gather(folder: &Path, copy: &Path, charts: &Charts, depth: usize) -> Result<(), ChartName> {
-    for entry in WalkDir::new(folder).into_iter().flatten() {
-        let target = copy.join(entry.path().strip_prefix(folder).unwrap_or(entry.path()));
-        // Helm reports a file that is missing.
-        let _: Result<(), _> = match entry.file_type() {
-            kind if kind.is_dir() => fs::create_dir_all(&target),
-            kind if kind.is_file() => fs::copy(entry.path(), &target).map(drop),
-            _ => Ok(()),
-        };
-    }
-    for wanted in missing_dependencies(folder) {
-        let vendored = copy.join("charts");
-        if let Some(path) = wanted.repository.strip_prefix("file://") {
-            let dependency =
-                Some(folder.join(path)).filter(|own| depth < DEPTH && own.join(FILE).is_file());
-            gather(
-                &dependency.ok_or_else(|| wanted.clone())?,
-                &vendored.join(&wanted.name),
-                charts,
-                depth + 1,
-            )?;
-            continue;
-        }
-        let packed = charts.find(&wanted).ok_or_else(|| wanted.clone())?;
-        let file = packed
-            .file
-            .file_name()
-            .map(|name| vendored.join(name))
-            .unwrap_or_default();
-        let _: Result<_, _> =
-            fs::create_dir_all(&vendored).and_then(|()| fs::copy(&packed.file, file));
-        if !packed.is_wanted {
-            accept(copy, &wanted.name, &packed.version);
+impl HelmOptions {
+    /// Returns the options in a mapping of Argo CD or kustomize, which have the same names for them.
+    pub(crate) fn offline(fields: &Value) -> Self {
+        Self {
+            kube_version: fields
+                .get("kubeVersion")
+                .filter(|version| is_set(version))
+                .map(plain),
+            api_versions: texts(fields, "/apiVersions").map(str::to_owned).collect(),
+            is_offline: true,
+            skips_schema: fields["skipSchemaValidation"] == true,
+            skips_hooks: fields["skipHooks"] == true,
+            ..Self::default()
         }
     }
-    Ok(())
-}
 
-/// Returns the dependencies of a chart that must be downloaded.
-pub(crate) fn wanted(folder: &Path, charts: &Charts) -> Vec<ChartName> {
-    let mut wanted = Vec::new();
-    let mut folders = vec![(folder.to_owned(), 0)];
-    while let Some((folder, depth)) = folders.pop() {
-        for chart in missing_dependencies(&folder) {
-            match chart.repository.strip_prefix("file://") {
-                Some(path) if depth < DEPTH => folders.push((folder.join(path), depth + 1)),
-                Some(_) => {}
-                None if charts.find(&chart).is_some_and(|packed| packed.is_wanted) => {}
-                None => wanted.push(chart),
-            }
-        }
-    }
-    wanted
-}
+    fn arguments(&self) -> Vec<String> {
+        // Otherwise charts write API versions for the Kubernetes that was current when Helm was built.
+        let version = self.kube_version.as_deref().unwrap_or(KUBERNETES_VERSION);
+        let mut arguments = vec![format!("--kube-version={version}")];
 
-/// Changes the copy of a chart so that it takes this version of a dependency. Otherwise Helm ignores the dependency's condition.
-fn accept(copy: &Path, name: &str, version: &str) {
-    for file in [FILE, "requirements.yaml"].map(|file| copy.join(file)) {
-        let mut chart = read(&file);
-        let dependencies = chart.get_mut("dependencies").and_then(Value::as_array_mut);
-        for dependency in dependencies
-            .into_iter()
-            .flatten()
-            .filter(|field| field.get("name").is_some_and(|field| field == name))
-        {
-            dependency["version"] = version.into();
+        let versions = [served()].into_iter().chain(self.api_versions.clone());
+        arguments.extend(versions.map(|versions| format!("--api-versions={versions}")));
+        if self.skips_schema || self.has_placeholders {
+            arguments.push("--skip-schema-validation".to_owned());
         }
-        if !chart.is_null() {
-            let _: Result<(), _> = fs::write(file, chart.to_string());
+        if self.skips_hooks {
+            arguments.push("--no-hooks".to_owned());
         }
+        arguments
     }
-}
-
-/// Returns the folder with the chart and all its dependencies. `copy` is an empty folder for it, if it needs a copy.
-///
-/// # Errors
-/// A dependency that is nowhere.
-pub(crate) fn complete(folder: &Path, copy: &Path, charts: &Charts) -> Result<PathBuf, ChartName> {
-    let source = fs::canonicalize(folder).unwrap_or_else(|_| folder.to_owned());
-    if missing_dependencies(&source).is_empty() {
-        return Ok(source);
-    }
-    gather(&source, copy, charts, 0)?;
-    Ok(copy.to_owned())
 }
 
 /// Runs `helm template` for a chart, given by its folder or its packed file.
 ///
 /// # Errors
 /// Helm is missing, or its error.
-pub(crate) fn run_helm(chart: &Path, release: &str, more: &[OsString]) -> Result<Vec<u8>, String> {
+pub(crate) fn run_helm(
+    chart: &Path,
+    release: &str,
+    options: &HelmOptions,
+    more: &[OsString],
+) -> Result<Vec<u8>, String> {
     let helm = on_path("helm").ok_or_else(|| NO_HELM.to_owned())?;
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
+    let chart = if options.replaces_defaults {
+        without_defaults(chart, &scratch.path().join("chart")).map_err(|error| error.to_string())?
+    } else {
+        chart.to_owned()
+    };
+
     let mut arguments = arguments(&[&"template", &release, &chart, &"--include-crds"]);
-    // Otherwise charts write API versions for the Kubernetes that was current when Helm was built.
-    arguments.extend(
-        [
-            "--kube-version",
-            KUBERNETES_VERSION,
-            "--api-versions",
-            &served(),
-        ]
-        .map(OsString::from),
-    );
+    arguments.extend(options.arguments().into_iter().map(OsString::from));
     arguments.extend(more.iter().cloned());
-    let result = run(&helm, &arguments, scratch.path());
-    // The schemas of some charts refer to others in the network.
-    if result
-        .as_ref()
-        .is_err_and(|error| error.contains("schema") && error.contains("failing loading"))
-    {
-        arguments.push("--skip-schema-validation".into());
-        return run(&helm, &arguments, scratch.path());
-    }
-    result
+    let output = match run(&helm, &arguments, scratch.path()) {
+        // The schemas of some charts refer to others in the network.
+        Err(error) if error.contains("schema") && error.contains("failing loading") => {
+            arguments.push("--skip-schema-validation".into());
+            run(&helm, &arguments, scratch.path())?
+        }
+        result => result?,
+    };
+    Ok(if options.is_offline {
+        output
+    } else {
+        as_in_cluster(output, &chart)
+    })
 }
 
-pub(crate) const NO_HELM: &str = "helm is not on the PATH; install it";
+/// Copies a chart, packed or not, into a folder, and leaves out its `values.yaml`. Returns the copy.
+fn without_defaults(chart: &Path, folder: &Path) -> io::Result<PathBuf> {
+    let copy = if chart.is_dir() {
+        dependencies::copy_files(chart, folder);
+        folder.to_owned()
+    } else {
+        extract(chart, folder)?
+    };
+    match fs::remove_file(copy.join("values.yaml")) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        _ => Ok(copy),
+    }
+}
+
+const NO_HELM: &str = "helm is not on the PATH; install it";
+
+/// Checks that Helm is installed.
+pub(crate) fn require_helm() -> Result<(), Reason> {
+    on_path("helm")
+        .map(drop)
+        .ok_or_else(|| Reason::new(Cause::NoProgram, NO_HELM))
+}
 
 /// Renders the chart in a folder with its default values. Returns the text and the templates.
-pub(crate) fn template(
-    folder: &Path,
-    charts: &Charts,
-) -> Result<(Vec<u8>, Templates), NotRendered> {
+pub(crate) fn template(folder: &Path, charts: &Charts) -> Result<(Vec<u8>, Templates), Reason> {
     let chart = read(&folder.join(FILE));
     let text = |key: &str| chart.get(key).and_then(Value::as_str);
     let mut templates = Templates::new(folder);
@@ -221,60 +153,56 @@ pub(crate) fn template(
         return Ok((Vec::new(), templates));
     }
     let given = folder.display();
-    let not = |reason: String| NotRendered::new(&reason, &format!("helm template {given}"));
+    let not = |reason: String| Reason::from(reason).with_command(&format!("helm template {given}"));
     let copy = tempfile::tempdir().map_err(|error| not(format!("it cannot be copied: {error}")))?;
-    let source = complete(folder, copy.path(), charts).map_err(|missing| {
+    let source = dependencies::complete(folder, copy.path(), charts).map_err(|missing| {
         let reason = format!(
             "the dependency {missing} is not in {}",
             folder.join("charts").display()
         );
-        NotRendered(format!("{reason}; to get it, run `quorate fetch {given}`"))
+        Reason::new(
+            Cause::MissingChart,
+            format!("{reason}; to get it, run `quorate fetch {given}`"),
+        )
     })?;
-    if on_path("helm").is_none() {
-        return Err(NotRendered(NO_HELM.to_owned()));
-    }
+    require_helm()?;
+    let options = HelmOptions::default();
     // Many charts name their objects after the release alone if it has the chart's name.
     let name = text("name")
         .filter(|name| is_release(name))
         .unwrap_or("release-name");
     name.clone_into(&mut templates.release);
     // Some charts need values. Those of the chart's own tests do.
-    let error = match run_helm(&source, name, &[]) {
+    let error = match run_helm(&source, name, &options, &[]) {
         Ok(text) => return Ok((text, templates)),
         Err(error) => error,
     };
     let render = |values: &PathBuf| {
         templates.test_values = fs::read(values).ok();
-        run_helm(&source, name, &["--values".into(), values.into()]).ok()
+        run_helm(&source, name, &options, &["--values".into(), values.into()]).ok()
     };
     match test_values(&source).iter().find_map(render) {
         Some(text) => Ok((text, templates)),
-        None => Err(NotRendered(format!(
-            "`helm template {given}` fails: {error}; if it needs values, run `helm template {given} --values FILE | quorate check -`"
-        ))),
+        None => Err(Reason::new(
+            Cause::HelmFails,
+            format!(
+                "`helm template {given}` fails: {error}; if it needs values, run `helm template {given} --values FILE | quorate check -`"
+            ),
+        )),
     }
-}
-
-/// Returns what a current API server serves, as charts ask for it: `apps/v1,apps/v1/StatefulSet` and so on.
-fn served() -> String {
-    let names = served_by_default()
-        .flat_map(|(version, kind)| [version.to_owned(), format!("{version}/{kind}")]);
-    names
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .collect::<Vec<_>>()
-        .join(",")
 }
 
 /// Returns whether Helm accepts the name for a release.
 pub(crate) fn is_release(name: &str) -> bool {
     let is_plain = |character: char| character.is_ascii_lowercase() || character.is_ascii_digit();
-    name.len() <= 53
-        && name.starts_with(is_plain)
-        && name.ends_with(is_plain)
-        && name
-            .chars()
-            .all(|character| is_plain(character) || character == '-')
+    let is_label = |label: &str| {
+        label.starts_with(is_plain)
+            && label.ends_with(is_plain)
+            && label
+                .chars()
+                .all(|letter| is_plain(letter) || letter == '-')
+    };
+    name.len() <= 53 && name.split('.').all(is_label)
 }
 
 /// Returns the files of values with which the chart is tested (`ct install`), by name.
@@ -290,12 +218,16 @@ fn test_values(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// Returns whether the object belongs to `helm test`.
-pub(crate) fn is_test(object: &Value) -> bool {
+/// Returns whether an installed release lacks the object: it is a hook of `helm test`, of a removal or of a rollback.
+///
+/// Source: <https://helm.sh/docs/topics/charts_hooks/#the-available-hooks>.
+pub(crate) fn is_never_installed(object: &Value) -> bool {
     let hook = object
         .pointer("/metadata/annotations/helm.sh~1hook")
         .and_then(Value::as_str);
-    hook.is_some_and(|hook| hook.split(',').any(|hook| hook.trim().starts_with("test")))
+    let installs =
+        |hook: &str| hook.trim().ends_with("-install") || hook.trim().ends_with("-upgrade");
+    hook.is_some_and(|hooks| !hooks.split(',').any(installs))
 }
 
 /// Returns the path in the chart of the template that a document of the result comes from, by the comment that Helm puts above it.
@@ -332,7 +264,7 @@ impl Templates {
     fn of(&mut self, document: &str) -> Option<Arc<Source>> {
         let path = template_path(document)?;
         let file = self.files.entry(path.to_owned()).or_insert_with(|| {
-            let file = self.folder.join(path);
+            let file = normal(&dependencies::template_file(&self.folder, path));
             // A packed dependency has no file for the template.
             let text = fs::read_to_string(&file).unwrap_or_default();
             Arc::new(Source::new(&name_of(&file), text.into()))
@@ -347,7 +279,7 @@ impl RenderedFrom for Templates {
     const IS_CHART: bool = true;
 
     fn take_file(&mut self, object: &mut Value, document: &str) -> Option<Self::File> {
-        (!is_test(object)).then(|| self.of(document))
+        (!is_never_installed(object)).then(|| self.of(document))
     }
 
     fn place(&self, object: &Object, template: &Self::File, pointer: &str) -> Option<Place> {
@@ -549,57 +481,19 @@ spec:
     }
 
     #[test]
-    fn dependencies_in_other_folders_are_copied_into_the_chart() {
-        let folder = tempfile::tempdir().unwrap();
-        let write = |file: &str, text: &str| {
-            let file = folder.path().join(file);
-            fs::create_dir_all(file.parent().unwrap()).unwrap();
-            fs::write(file, text).unwrap();
-        };
-        write(
-            "app/Chart.yaml",
-            "dependencies: [{ name: tools, repository: 'file://../tools' }, { name: etcd }]",
-        );
-        write("app/charts/etcd-1.0.0.tgz", "");
-        write(
-            "tools/Chart.yaml",
-            "dependencies: [{ name: common, repository: 'file://../common' }]",
-        );
-        write("common/Chart.yaml", "name: common");
-        let copy = folder.path().join("copy");
-        let charts = Charts(folder.path().join("packed"));
-        let gather = || {
-            gather(&folder.path().join("app"), &copy, &charts, 0).map_err(|missing| missing.name)
-        };
-        assert_eq!(gather(), Ok(()));
-        assert!(copy.join("charts/tools/charts/common/Chart.yaml").is_file());
-        assert!(copy.join("charts/etcd-1.0.0.tgz").is_file());
-        write(
-            "common/Chart.yaml",
-            "dependencies: [{ name: remote, repository: 'https://charts.example.com' }]",
-        );
-        assert_eq!(gather(), Err("remote".to_owned()));
-        write("packed/remote-1.0.0.tgz", "");
-        assert_eq!(gather(), Ok(()));
-        assert!(
-            copy.join("charts/tools/charts/common/charts/remote-1.0.0.tgz")
-                .is_file()
-        );
-        write(
-            "common/Chart.yaml",
-            "dependencies: [{ name: app, repository: 'file://../app' }]",
-        );
-        assert!(gather().is_err(), "a circle ends");
-    }
-
-    #[test]
-    fn pods_of_helm_test_are_recognised() {
+    fn hooks_that_no_installation_runs_are_left_out() {
         let hook = |hook: &str| {
-            is_test(&json!({ "metadata": { "annotations": { "helm.sh/hook": hook } } }))
+            is_never_installed(&json!({ "metadata": { "annotations": { "helm.sh/hook": hook } } }))
         };
         assert_eq!(
-            ["test", "post-install, test-success", "pre-install"].map(hook),
-            [true, true, false]
+            [
+                "test",
+                "pre-delete",
+                "post-install, test-success",
+                "pre-install"
+            ]
+            .map(hook),
+            [true, true, false, false]
         );
     }
 }

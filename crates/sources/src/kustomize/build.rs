@@ -1,12 +1,12 @@
 //! Builds a kustomization: by the built-in code where that is safe, else by kustomize.
 
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use serde_json::{Value, json};
 
 use crate::helm::charts::{ChartName, Charts};
-use crate::kustomize::file::{FILES, Kustomization, layers};
+use crate::kustomize::file::{FILES, Kustomization, layers, layers_of};
 use crate::kustomize::inflate::{self, Failure, below};
 use crate::kustomize::origin::BuiltFrom;
 use crate::kustomize::{built_in, partial};
@@ -14,8 +14,9 @@ use crate::model::input::Input;
 use crate::model::loaded::Loaded;
 use crate::model::object::KindFilter;
 use crate::model::paths::relative;
+use crate::model::reason::{Cause, Reason};
 use crate::program::{self, arguments, run};
-use crate::read::rendered::{self, NotRendered};
+use crate::read::rendered;
 
 /// The settings for rendering kustomizations, charts and releases.
 #[derive(Debug, Clone)]
@@ -36,7 +37,18 @@ pub(crate) fn load(
     folder: &Path,
     options: &RenderOptions,
 ) -> Loaded {
-    let NotRendered(reason) = match build(folder, options) {
+    load_below(position, input, folder, None, options)
+}
+
+/// Does the same as [`load`] for a kustomization that may read all files below `root`, as its deployer allows.
+pub(crate) fn load_below(
+    position: usize,
+    input: &Input,
+    folder: &Path,
+    root: Option<&Path>,
+    options: &RenderOptions,
+) -> Loaded {
+    let reason = match build(folder, root, options) {
         Ok((text, files)) => return rendered::load(position, input, &text, files),
         Err(reason) => reason,
     };
@@ -52,121 +64,135 @@ pub(crate) fn load(
     loaded
 }
 
-/// Builds the kustomization in a folder. Returns the text and the sources that it was made from.
-pub(crate) fn build(
+/// The text of a kustomization's objects, and the sources that it was made from.
+pub(crate) type Built = (Vec<u8>, BuiltFrom);
+
+/// Builds the kustomization in a folder.
+fn build(given: &Path, root: Option<&Path>, options: &RenderOptions) -> Result<Built, Reason> {
+    let folder = fs::canonicalize(given).map_err(|error| unreadable(given, &error))?;
+    let top = Kustomization::read(&folder).ok_or("it is no kustomization")?;
+    build_from(
+        given,
+        top,
+        root.unwrap_or_else(|| repository(&folder)),
+        options,
+    )
+}
+
+/// Builds a kustomization, which a deployer may have edited. It may read all files below `root`.
+///
+/// `given` is its folder in reports.
+pub(crate) fn build_from(
     given: &Path,
+    top: Kustomization,
+    root: &Path,
     options: &RenderOptions,
-) -> Result<(Vec<u8>, BuiltFrom), NotRendered> {
-    let not =
-        |reason: String| NotRendered::new(&reason, &format!("kustomize build {}", given.display()));
-    let io = |error: std::io::Error| not(format!("it cannot be read: {error}"));
-    let folder = fs::canonicalize(given).map_err(io)?;
-    let layers = layers(&folder);
-    let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
+) -> Result<Built, Reason> {
+    let (folder, is_edited) = (top.folder().to_owned(), top.edited.is_some());
+    let layers = layers_of(top);
     if let Some(reason) = layers.iter().find_map(|layer| layer.missing(given)) {
+        let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
         let flag = if has_charts { "--enable-helm " } else { "" };
-        return Err(NotRendered::new(
-            &reason,
-            &format!("kustomize build {flag}{}", given.display()),
-        ));
+        return Err(reason.with_command(&format!("kustomize build {flag}{}", given.display())));
     }
-    let reads_all = reads_all(&folder, &layers);
     if layers.iter().any(Kustomization::needs_copy) {
-        return build_copy(given, &folder, &layers, options, false);
+        return build_copy(given, &layers, root, options, false);
     }
-    if let Some(text) = built_in::build(&folder, reads_all, &folder, options.custom_resources) {
+
+    let reads_all = is_inside(root, &layers);
+    if let Some(text) =
+        built_in::build_from(&layers[0], reads_all, &folder, options.custom_resources)
+    {
         return Ok((
             text,
             BuiltFrom::new(given, &folder, folder.clone(), &layers),
         ));
     }
-    // A kustomization around that of the user asks for the annotations, so that no file of the user changes.
-    let scratch = tempfile::tempdir().map_err(io)?;
-    let around = fs::canonicalize(scratch.path()).map_err(io)?;
-    let is_component = layers.first().is_some_and(Kustomization::is_component);
-    let key = if is_component {
+    if is_edited {
+        return build_copy(given, &layers, root, options, false);
+    }
+
+    let scratch = tempfile::tempdir().map_err(|error| unreadable(given, &error))?;
+    let around = fs::canonicalize(scratch.path()).map_err(|error| unreadable(given, &error))?;
+    let text = run_around(&around, &folder, &layers[0], reads_all, given)?;
+    Ok((text, BuiltFrom::new(given, &folder, around, &layers)))
+}
+
+fn unreadable(given: &Path, error: &io::Error) -> Reason {
+    let command = format!("kustomize build {}", given.display());
+    Reason::from(format!("it cannot be read: {error}")).with_command(&command)
+}
+
+/// Runs kustomize for `top`, which lies in `folder`.
+///
+/// A kustomization in the folder `around` asks for the annotations, so that no file of the user changes.
+fn run_around(
+    around: &Path,
+    folder: &Path,
+    top: &Kustomization,
+    reads_all: bool,
+    given: &Path,
+) -> Result<Vec<u8>, Reason> {
+    let key = if top.is_component() {
         "components"
     } else {
         "resources"
     };
-    let text = run_kustomize(
-        &around,
-        json!({ key: [relative(&around, &folder)] }),
+    run_kustomize(
+        around,
+        json!({ key: [relative(around, folder)] }),
         reads_all,
     )
     .map_err(|error| {
         if error == NO_PROGRAM {
-            NotRendered(error)
-        } else if is_component {
-            NotRendered(
-                "this component is a part of other kustomizations; check one that uses it"
-                    .to_owned(),
-            )
+            Reason::new(Cause::NoProgram, error)
+        } else if top.is_component() {
+            "this component is a part of other kustomizations; check one that uses it".into()
         } else {
-            NotRendered(format!(
-                "`kustomize build {}` fails: {error}",
-                given.display()
-            ))
+            // The paths of a copy mean nothing to the user.
+            let error = error.replace(&*around.to_string_lossy(), "");
+            let text = format!("`kustomize build {}` fails: {error}", given.display());
+            Reason::new(Cause::KustomizeFails, text)
         }
-    })?;
-    Ok((text, BuiltFrom::new(given, &folder, around, &layers)))
+    })
 }
 
 /// Builds a copy of a kustomization with rendered Helm charts; if it `is_partial`, without those that cannot be rendered.
 fn build_copy(
     given: &Path,
-    folder: &Path,
     layers: &[Kustomization],
+    root: &Path,
     options: &RenderOptions,
     is_partial: bool,
-) -> Result<(Vec<u8>, BuiltFrom), NotRendered> {
+) -> Result<Built, Reason> {
     let command = format!("kustomize build --enable-helm {}", given.display());
-    let not = |reason: &str| NotRendered::new(reason, &command);
-    let scratch =
-        tempfile::tempdir().and_then(|scratch| Ok((fs::canonicalize(scratch.path())?, scratch)));
-    let (around, _scratch) =
-        scratch.map_err(|error| not(&format!("it cannot be copied: {error}")))?;
-    if !reads_all(folder, layers) {
-        return Err(not("it refers to files outside of its repository"));
+    let top = layers.first().ok_or("it is no kustomization")?;
+    if !is_inside(root, layers) {
+        let reason = Reason::from("it refers to files outside of its repository");
+        return Err(reason.with_command(&command));
     }
-    let inflated = inflate::copy(
-        layers,
-        &around,
-        repository(folder),
-        &options.charts,
-        is_partial,
-    )
-    .map_err(|failure| match failure {
+
+    let scratch = tempfile::tempdir().map_err(|error| unreadable(given, &error))?;
+    let around = fs::canonicalize(scratch.path()).map_err(|error| unreadable(given, &error))?;
+    let inflated = inflate::copy(layers, &around, root, &options.charts, is_partial);
+    let inflated = inflated.map_err(|failure| match failure {
         Failure::Missing(chart) => {
-            let reason = format!("the chart {chart} is not in the folder of charts");
-            NotRendered(format!(
-                "{reason}; to get it, run `quorate fetch {}`",
+            let text = format!(
+                "the chart {chart} is not in the folder of charts; to get it, run `quorate fetch {}`",
                 given.display()
-            ))
+            );
+            Reason::new(Cause::MissingChart, text)
         }
-        Failure::Other(reason) => not(&reason),
+        Failure::Other(reason) => reason.with_command(&command),
     })?;
-    let copy = below(&around, folder);
-    let key = if layers.first().is_some_and(Kustomization::is_component) {
-        "components"
-    } else {
-        "resources"
-    };
+
+    let (folder, copy) = (top.folder(), below(&around, top.folder()));
     let text = match built_in::build(&copy, true, &around, options.custom_resources) {
         Some(text) => text,
-        None => run_kustomize(&around, json!({ key: [relative(&around, &copy)] }), true).map_err(
-            |error| {
-                let fails = format!("`kustomize build {}` fails: {error}", given.display());
-                if error == NO_PROGRAM {
-                    NotRendered(error)
-                } else {
-                    not(&fails)
-                }
-            },
-        )?,
+        None => run_around(&around, &copy, top, true, given)?,
     };
-    let root = folder.ancestors().last().unwrap_or(folder).to_owned();
-    let sources = BuiltFrom::new(given, folder, root, layers).partial(is_partial);
+    let file_system = folder.ancestors().last().unwrap_or(folder).to_owned();
+    let sources = BuiltFrom::new(given, folder, file_system, layers).partial(is_partial);
     Ok((text, sources.with_charts(inflated)))
 }
 
@@ -183,9 +209,7 @@ pub(crate) fn wanted(folder: &Path, charts: &Charts) -> Vec<ChartName> {
         charts.map(|chart| inflate::named(&chart)).collect()
     };
     let wanted = layers.iter().flat_map(of);
-    wanted
-        .filter(|chart| !charts.find(chart).is_some_and(|packed| packed.is_wanted))
-        .collect()
+    wanted.filter(|chart| !charts.has(chart)).collect()
 }
 
 /// Builds the parts of a kustomization that can be built although the whole cannot.
@@ -194,7 +218,7 @@ fn build_partly(given: &Path, options: &RenderOptions) -> Option<(Vec<u8>, Built
     let layers = layers(&folder);
     let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
     if has_charts && layers.iter().all(|layer| layer.missing(given).is_none()) {
-        return build_copy(given, &folder, &layers, options, true).ok();
+        return build_copy(given, &layers, repository(&folder), options, true).ok();
     }
     // The copies lie elsewhere, so kustomize must be allowed to read any file. It could itself read those beside each kustomization.
     let is_own = |layer: &Kustomization| {
@@ -204,7 +228,10 @@ fn build_partly(given: &Path, options: &RenderOptions) -> Option<(Vec<u8>, Built
             .iter()
             .all(|part| part.is_dir() || own.is_some_and(|own| part.starts_with(own)))
     };
-    let (reads_all, are_own) = (reads_all(&folder, &layers), layers.iter().all(is_own));
+    let (reads_all, are_own) = (
+        is_inside(repository(&folder), &layers),
+        layers.iter().all(is_own),
+    );
     // If kustomize itself refuses it, the author's intention is not known.
     layers.iter().find_map(|layer| layer.obstacle(given))?;
     let scratch = tempfile::tempdir().ok()?;
@@ -220,14 +247,14 @@ fn build_partly(given: &Path, options: &RenderOptions) -> Option<(Vec<u8>, Built
     ))
 }
 
-/// Returns whether kustomize may read all files that these kustomizations name.
+/// Returns whether all files that these kustomizations name lie below `root`, so that kustomize may read them.
 ///
 /// Flux and Argo CD may read files beside the kustomization, too. Files of the same repository are no secret.
-fn reads_all(folder: &Path, layers: &[Kustomization]) -> bool {
+fn is_inside(root: &Path, layers: &[Kustomization]) -> bool {
     layers
         .iter()
         .flat_map(Kustomization::parts)
-        .all(|part| part.starts_with(repository(folder)))
+        .all(|part| part.starts_with(root))
 }
 
 /// Returns the root of the repository that a folder belongs to, or else the folder itself.

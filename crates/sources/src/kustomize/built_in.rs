@@ -57,9 +57,23 @@ pub(crate) fn build(
     root: &Path,
     custom_resources: KindFilter,
 ) -> Option<Vec<u8>> {
+    build_from(
+        &Kustomization::read(folder)?,
+        reads_all,
+        root,
+        custom_resources,
+    )
+}
+
+/// Returns the same as [`build`], for a kustomization that a deployer may have edited.
+pub(crate) fn build_from(
+    top: &Kustomization,
+    reads_all: bool,
+    root: &Path,
+    custom_resources: KindFilter,
+) -> Option<Vec<u8>> {
     let mut objects = Objects::new(custom_resources);
-    let is_component = Kustomization::read(folder)?.is_component();
-    objects.add(folder, is_component, reads_all, DEPTH)?;
+    objects.add(top, top.is_component(), reads_all, DEPTH)?;
     let mut seen = HashSet::new();
     let mut text = Vec::new();
     for (
@@ -111,15 +125,16 @@ impl Objects {
     /// Adds the objects of the kustomization in a folder. `None`: only kustomize can build it.
     fn add(
         &mut self,
-        folder: &Path,
+        kustomization: &Kustomization,
         is_component: bool,
         reads_all: bool,
         depth: usize,
     ) -> Option<()> {
-        let kustomization = Kustomization::read(folder).filter(|_| depth > 0)?;
-        let fields = kustomization.value().as_object()?;
+        let folder = kustomization.folder();
+        let fields = kustomization.value().as_object().filter(|_| depth > 0)?;
         if kustomization.is_component() != is_component
             || !fields.keys().all(|key| KNOWN.contains(&key.as_str()))
+            || !has_known_items(kustomization)
         {
             return None;
         }
@@ -141,7 +156,7 @@ impl Objects {
             if path.is_dir() {
                 // The changes of one base are not for the objects of another.
                 let mut base = Self::new(self.custom_resources);
-                base.add(&path, false, reads_all, depth - 1)?;
+                base.add(&Kustomization::read(&path)?, false, reads_all, depth - 1)?;
                 own.all.append(&mut base.all);
             } else if reads_all || path.starts_with(folder) {
                 own.all.extend(read(&path)?);
@@ -150,23 +165,32 @@ impl Objects {
             }
         }
         self.all.append(&mut own.all);
-        for item in kustomization.list("configMapGenerator") {
-            self.generate(folder, item, &kustomization.file)?;
+        for (key, kind) in [
+            ("configMapGenerator", "ConfigMap"),
+            ("secretGenerator", "Secret"),
+        ] {
+            for item in kustomization.list(key) {
+                self.generate(
+                    generate::object(kind, folder, item)?,
+                    item,
+                    &kustomization.file,
+                )?;
+            }
         }
         for component in kustomization.list("components") {
             self.add(
-                &fs::canonicalize(folder.join(component.as_str()?)).ok()?,
+                &Kustomization::read(&fs::canonicalize(folder.join(component.as_str()?)).ok()?)?,
                 true,
                 reads_all,
                 depth - 1,
             )?;
         }
-        self.change(folder, &kustomization)
+        self.change(folder, kustomization)
     }
 
-    /// Adds a `ConfigMap`, or changes that of another kustomization.
-    fn generate(&mut self, folder: &Path, item: &Value, file: &Path) -> Option<()> {
-        let new = generate::config_map(folder, item)?;
+    /// Adds a `ConfigMap` or a `Secret`, or changes that of another kustomization.
+    fn generate(&mut self, new: Value, item: &Value, file: &Path) -> Option<()> {
+        let key = generate::data_field(new["kind"].as_str()?);
         let behavior = item
             .get("behavior")
             .and_then(Value::as_str)
@@ -182,13 +206,13 @@ impl Objects {
         let data = old
             .value
             .as_object_mut()?
-            .entry("data")
+            .entry(key)
             .or_insert_with(|| json!({}));
         if behavior == "replace" {
             *data = json!({});
         }
         data.as_object_mut()?.extend(
-            new.get("data")
+            new.get(key)
                 .and_then(Value::as_object)
                 .cloned()
                 .unwrap_or_default(),
@@ -267,6 +291,40 @@ impl Objects {
             change(object).or_else(|| (!is_read(object, self.custom_resources)).then_some(()))
         })
     }
+}
+
+/// Returns whether the items in the lists of a kustomization have only known keys. Kustomize refuses others.
+fn has_known_items(kustomization: &Kustomization) -> bool {
+    const PATCH: &[&str] = &["path", "patch", "target", "options"];
+    const GENERATOR: &[&str] = &[
+        "name",
+        "namespace",
+        "behavior",
+        "literals",
+        "files",
+        "envs",
+        "env",
+        "options",
+        "type",
+    ];
+    const ITEMS: [(&str, &[&str]); 6] = [
+        ("patches", PATCH),
+        ("patchesJson6902", PATCH),
+        ("images", &["name", "newName", "newTag", "digest"]),
+        ("replicas", &["name", "count"]),
+        ("configMapGenerator", GENERATOR),
+        ("secretGenerator", GENERATOR),
+    ];
+
+    ITEMS.iter().all(|(list, known)| {
+        kustomization.list(list).iter().all(|item| {
+            let fields = item.as_object();
+            let has_two_texts = item.get("path").is_some() && item.get("patch").is_some();
+            !has_two_texts
+                && fields
+                    .is_some_and(|fields| fields.keys().all(|key| known.contains(&key.as_str())))
+        })
+    })
 }
 
 /// Returns whether a file of `configurations` only says where names of other objects are. They do not change here.

@@ -5,10 +5,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use manifest::Document;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::helm::template;
+use crate::model::json::text;
 use crate::model::paths::{absolute, relative};
+use crate::model::reason::{Cause, Reason};
 
 /// The names of the file that makes a folder a kustomization.
 pub(crate) const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -24,6 +26,8 @@ pub(crate) struct Kustomization {
     pub(crate) file: PathBuf,
     /// Absent if it is empty or cannot be read, so that kustomize says what is wrong.
     pub(crate) document: Option<Document>,
+    /// Its content after a deployer has written its own fields into it.
+    pub(crate) edited: Option<Value>,
 }
 
 impl Kustomization {
@@ -38,13 +42,33 @@ impl Kustomization {
             .as_ref()
             .and_then(|document| document.value.get("apiVersion")?.as_str());
         let is_ours = group.is_none_or(|group| group.starts_with("kustomize.config.k8s.io/"));
-        is_ours.then_some(Self { file, document })
+        is_ours.then_some(Self {
+            file,
+            document,
+            edited: None,
+        })
+    }
+
+    /// Returns the kustomization that a deployer writes for a folder without one.
+    pub(crate) fn generated(folder: &Path, resources: &[PathBuf]) -> Self {
+        let resources: Vec<_> = resources
+            .iter()
+            .map(|path| relative(folder, path).display().to_string())
+            .collect();
+        Self {
+            file: folder.join(FILES[0]),
+            document: None,
+            edited: Some(json!({ "resources": resources })),
+        }
+    }
+
+    pub(crate) fn folder(&self) -> &Path {
+        self.file.parent().unwrap_or(&self.file)
     }
 
     pub(crate) fn value(&self) -> &Value {
-        self.document
-            .as_ref()
-            .map_or(&Value::Null, |document| &document.value)
+        let written = self.document.as_ref().map(|document| &document.value);
+        self.edited.as_ref().or(written).unwrap_or(&Value::Null)
     }
 
     pub(crate) fn list(&self, key: &str) -> &[Value] {
@@ -127,7 +151,30 @@ impl Kustomization {
             .references()
             .into_iter()
             .map(|path| absolute(&folder.join(path)));
-        files.filter(|file| file.is_file()).collect()
+        let mut files: Vec<PathBuf> = files.filter(|file| file.is_file()).collect();
+
+        // The configuration of a built-in plugin can name further files.
+        let plugins = ["generators", "transformers"]
+            .iter()
+            .flat_map(|key| self.list(key));
+        for plugin in plugins.flat_map(|plugin| self.generator(plugin)) {
+            let lists = ["paths", "files", "envs", "additionalValuesFiles"]
+                .iter()
+                .flat_map(|key| list(&plugin, key));
+            let replacements = list(&plugin, "replacements")
+                .iter()
+                .map(|item| &item["path"]);
+            let paths = lists
+                .chain(replacements)
+                .chain([&plugin["path"], &plugin["valuesFile"]]);
+            let paths = paths.filter_map(|path| path.as_str()?.rsplit('=').next());
+            files.extend(
+                paths
+                    .map(|path| absolute(&folder.join(path)))
+                    .filter(|file| file.is_file()),
+            );
+        }
+        files
     }
 
     /// Returns the Helm charts that it renders: those in `helmCharts`, and those that generators name.
@@ -188,38 +235,43 @@ impl Kustomization {
             .pointer("/helmGlobals/chartHome")
             .and_then(Value::as_str)
             .unwrap_or("charts");
-        let folder = self
-            .file
-            .parent()?
-            .join(home)
-            .join(chart.get("name")?.as_str()?);
-        fs::canonicalize(folder)
-            .ok()
-            .filter(|folder| folder.join(template::FILE).is_file())
+        let (home, name) = (self.folder().join(home), text(chart, "/name")?);
+
+        // Kustomize keeps each version of a chart from a repository in a folder of its own. Before version 5.3, it did not.
+        let version = text(chart, "/repo").and(text(chart, "/version"));
+        let versioned = version.map(|version| home.join(format!("{name}-{version}")));
+        let homes = versioned.into_iter().chain([home]);
+        homes
+            .filter_map(|home| fs::canonicalize(home.join(name)).ok())
+            .find(|folder| folder.join(template::FILE).is_file())
     }
 
     /// Returns the reason why kustomize cannot build it by itself.
-    pub(crate) fn obstacle(&self, given: &Path) -> Option<String> {
+    pub(crate) fn obstacle(&self, given: &Path) -> Option<Reason> {
         if !self.charts().is_empty() {
-            return Some(format!("{} renders Helm charts", shown(&self.file, given)));
+            return Some(format!("{} renders Helm charts", shown(&self.file, given)).into());
         }
         self.missing(given)
     }
 
     /// Returns the reason why a build would need a connection or a missing file.
-    pub(crate) fn missing(&self, given: &Path) -> Option<String> {
+    pub(crate) fn missing(&self, given: &Path) -> Option<Reason> {
         let name = shown(&self.file, given);
         if !self.list("helmChartInflationGenerator").is_empty() {
-            return Some(format!("{name} renders Helm charts"));
+            return Some(format!("{name} renders Helm charts").into());
         }
         let folder = self.file.parent()?;
         self.references().into_iter().find_map(|path| {
             if is_remote(path) {
-                Some(format!(
-                    "{name} refers to {path}, and Quorate opens no connection"
+                Some(Reason::new(
+                    Cause::OtherRepository,
+                    format!("{name} refers to {path}, and Quorate opens no connection"),
                 ))
             } else if !folder.join(path).exists() {
-                Some(format!("{name} refers to {path}, which does not exist"))
+                Some(Reason::new(
+                    Cause::MissingFile,
+                    format!("{name} refers to {path}, which does not exist"),
+                ))
             } else {
                 None
             }
@@ -261,8 +313,15 @@ pub(crate) fn shown(real: &Path, given: &Path) -> String {
 
 /// Returns the kustomization in the folder and all that it is made of, in the order in which their changes count.
 pub(crate) fn layers(folder: &Path) -> Vec<Kustomization> {
-    let mut seen = HashSet::from([folder.to_owned()]);
-    let mut layers: Vec<Kustomization> = Kustomization::read(folder).into_iter().collect();
+    Kustomization::read(folder)
+        .map(layers_of)
+        .unwrap_or_default()
+}
+
+/// Returns a kustomization and all that it is made of.
+pub(crate) fn layers_of(top: Kustomization) -> Vec<Kustomization> {
+    let mut seen = HashSet::from([top.folder().to_owned()]);
+    let mut layers = vec![top];
     let mut next = 0;
     while let Some(layer) = layers.get(next) {
         let bases: Vec<_> = layer
@@ -282,7 +341,7 @@ pub fn is_kustomization(folder: &Path) -> bool {
 }
 
 /// Returns the reason why the kustomization in a folder cannot be built here.
-pub(crate) fn obstacle(folder: &Path) -> Option<String> {
+pub(crate) fn obstacle(folder: &Path) -> Option<Reason> {
     layers(folder)
         .iter()
         .find_map(|layer| layer.obstacle(folder))
@@ -301,6 +360,7 @@ mod tests {
             Kustomization::read(folder.path())
                 .unwrap()
                 .obstacle(folder.path())
+                .map(|reason| reason.text)
         };
         for remote in [
             "https://example.com/a.yaml",

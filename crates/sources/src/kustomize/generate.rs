@@ -1,19 +1,29 @@
-//! Makes the `ConfigMaps` that a kustomization generates.
+//! Makes the `ConfigMaps` and `Secrets` that a kustomization generates.
 //!
-//! Their names have no hash, so the objects that use them need no change. Secrets are left out, because no rule reads them.
+//! Their names have no hash, so the objects that use them need no change.
 
 use std::fs;
 use std::path::Path;
 
 use serde_json::{Value, json};
 
-/// Makes the `ConfigMap` of an item of `configMapGenerator`. `None`: only kustomize knows the result.
+/// Returns the field in which an object of this kind has its entries as plain text.
+pub(crate) fn data_field(kind: &str) -> &'static str {
+    if kind == "Secret" {
+        "stringData"
+    } else {
+        "data"
+    }
+}
+
+/// Makes the object of an item of `configMapGenerator` or `secretGenerator`. `None`: only kustomize knows the result.
 ///
 /// Source: `api/kv/kv.go` and `api/internal/generators`.
-pub(crate) fn config_map(folder: &Path, item: &Value) -> Option<Value> {
+pub(crate) fn object(kind: &str, folder: &Path, item: &Value) -> Option<Value> {
+    let entries = data_field(kind);
     let mut object = json!({
         "apiVersion": "v1",
-        "kind": "ConfigMap",
+        "kind": kind,
         "metadata": { "name": item.get("name")?.as_str()? },
     });
     if let Some(namespace) = item.get("namespace").filter(|value| !value.is_null()) {
@@ -34,7 +44,7 @@ pub(crate) fn config_map(folder: &Path, item: &Value) -> Option<Value> {
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             // Without a value, kustomize takes that of its own environment.
             let (key, value) = line.split_once('=')?;
-            object["data"][key] = value.into();
+            object[entries][key] = value.into();
         }
     }
     for literal in list("literals") {
@@ -42,7 +52,7 @@ pub(crate) fn config_map(folder: &Path, item: &Value) -> Option<Value> {
         let quoted = ['"', '\'']
             .iter()
             .find_map(|quote| value.strip_prefix(*quote)?.strip_suffix(*quote));
-        object["data"][key] = quoted.unwrap_or(value).into();
+        object[entries][key] = quoted.unwrap_or(value).into();
     }
     for file in list("files") {
         let file = file.as_str()?;
@@ -52,7 +62,7 @@ pub(crate) fn config_map(folder: &Path, item: &Value) -> Option<Value> {
         };
         // No rule reads `binaryData`.
         if let Ok(text) = String::from_utf8(fs::read(folder.join(path)).ok()?) {
-            object["data"][key] = text.into();
+            object[entries][key] = text.into();
         }
     }
     Some(object)

@@ -8,28 +8,30 @@ use std::{fs, io};
 
 use serde_json::{Value, json};
 
-use crate::helm::charts::{ChartName, Charts};
-use crate::helm::template;
+use crate::helm::charts::{ChartName, Charts, unpack};
+use crate::helm::dependencies;
+use crate::helm::template::{self, HelmOptions};
 use crate::kustomize::file::Kustomization;
+use crate::model::reason::{Cause, Reason};
 
 /// The copies of kustomizations in which rendered charts are resources.
 #[derive(Default)]
 pub(crate) struct Inflated {
     /// The files of the rendered charts, as if they lay beside the kustomization, each with the file of the kustomization.
     pub(crate) rendered: Vec<(PathBuf, PathBuf)>,
-    /// The charts of which the folder has only another version, each with that version.
-    pub(crate) others: Vec<(ChartName, String)>,
+    /// The ways in which the rendered charts may differ from the wanted ones.
+    pub(crate) others: Vec<String>,
 }
 
 /// The reason why a chart is not rendered.
 pub(crate) enum Failure {
     Missing(ChartName),
-    Other(String),
+    Other(Reason),
 }
 
 impl From<io::Error> for Failure {
     fn from(error: io::Error) -> Self {
-        Self::Other(format!("it cannot be copied: {error}"))
+        Self::Other(format!("it cannot be copied: {error}").into())
     }
 }
 
@@ -60,7 +62,10 @@ pub(crate) fn copy(
             fs::copy(&file, copy)?;
         }
         if !layer.needs_copy() {
-            fs::copy(&layer.file, copy)?;
+            match &layer.edited {
+                Some(edited) => fs::write(copy, edited.to_string())?,
+                None => drop(fs::copy(&layer.file, copy)?),
+            }
             continue;
         }
         let mut resources = layer.list("resources").to_vec();
@@ -112,24 +117,22 @@ fn render(
         .filter(|name| !name.is_empty())
         .unwrap_or("release-name");
     if !template::is_release(release) {
-        return Err(Failure::Other(format!(
-            "`{release}` is no name for a release of Helm"
-        )));
+        return Err(Failure::Other(
+            format!("`{release}` is no name for a release of Helm").into(),
+        ));
     }
     let local = layer
         .local_chart(chart)
         .filter(|chart| chart.starts_with(repository));
     let source = if let Some(local) = local {
-        template::complete(&local, &scratch.path().join("chart"), charts)
+        dependencies::complete(&local, &scratch.path().join("chart"), charts)
             .map_err(Failure::Missing)?
     } else {
         let wanted = named(chart);
         let packed = charts
             .find(&wanted)
             .ok_or_else(|| Failure::Missing(wanted.clone()))?;
-        if !packed.is_wanted {
-            inflated.others.push((wanted, packed.version));
-        }
+        inflated.others.extend(packed.doubt(&wanted));
         packed.file
     };
     let mut values: Vec<PathBuf> = Some(text("valuesFile"))
@@ -142,6 +145,14 @@ fn render(
         fs::write(&file, inline.to_string())?;
         match text("valuesMerge") {
             "replace" => values = vec![file],
+            // The file wins. Without `valuesFile`, that is the chart's own.
+            "merge" if values.is_empty() => {
+                let defaults = scratch.path().join("defaults.yaml");
+                let text = fs::read_to_string(source.join("values.yaml")).ok();
+                let text = text.or_else(|| unpack(&source).remove("values.yaml"));
+                fs::write(&defaults, text.unwrap_or_default())?;
+                values = vec![file, defaults];
+            }
             "merge" => values.insert(0, file),
             _ => values.push(file),
         }
@@ -167,12 +178,19 @@ fn render(
             .into_iter()
             .flat_map(|file| ["--values".into(), file.into()]),
     );
-    template::run_helm(&source, release, &arguments).map_err(|error| {
-        Failure::Other(format!(
-            "`helm template` fails for the chart {}: {error}",
-            text("name")
-        ))
-    })
+    if !text("nameTemplate").is_empty() {
+        let text = "Quorate does not apply helmCharts.nameTemplate, which can change its objects";
+        return Err(Failure::Other(Reason::new(Cause::UnknownField, text)));
+    }
+    template::run_helm(&source, release, &HelmOptions::offline(chart), &arguments).map_err(
+        |error| {
+            let text = format!(
+                "`helm template` fails for the chart {}: {error}",
+                text("name")
+            );
+            Failure::Other(Reason::new(Cause::HelmFails, text))
+        },
+    )
 }
 
 /// Returns the name of a chart in a repository.

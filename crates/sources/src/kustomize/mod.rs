@@ -2,6 +2,7 @@
 
 pub(crate) mod build;
 pub(crate) mod built_in;
+pub(crate) mod edit;
 pub(crate) mod file;
 pub(crate) mod generate;
 pub(crate) mod inflate;

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use manifest::{Document, Location, Source};
 use serde_json::{Value, json};
 
-use crate::helm::charts::{ChartName, other_version};
 use crate::kustomize::file::{Kustomization, ORIGIN, documents, shown};
 use crate::kustomize::inflate::Inflated;
+use crate::model::json::list;
 use crate::model::object::{Object, Written};
 use crate::model::paths::absolute;
 use crate::model::place::Place;
@@ -29,8 +29,8 @@ pub(crate) struct BuiltFrom {
     resources: HashMap<PathBuf, Vec<Arc<Document>>>,
     /// Whether parts of the kustomization are missing.
     is_partial: bool,
-    /// The charts that were rendered in another version, each with that version.
-    other_charts: Vec<(ChartName, String)>,
+    /// The ways in which the rendered charts may differ from the wanted ones.
+    other_charts: Vec<String>,
 }
 
 impl BuiltFrom {
@@ -230,9 +230,7 @@ impl RenderedFrom for BuiltFrom {
     fn remarks(&self) -> Vec<String> {
         let advice = format!("to get it, run `quorate fetch {}`", self.given.display());
         let charts = self.other_charts.iter();
-        charts
-            .map(|(chart, version)| format!("{}; {advice}", other_version(chart, version)))
-            .collect()
+        charts.map(|doubt| format!("{doubt}; {advice}")).collect()
     }
 }
 
@@ -285,7 +283,10 @@ fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
             inside,
         });
     };
-    for (index, text) in layer.list("patchesStrategicMerge").iter().enumerate() {
+    for (index, text) in list(&document.value, "/patchesStrategicMerge")
+        .iter()
+        .enumerate()
+    {
         add(
             Value::Null,
             format!("/patchesStrategicMerge/{index}"),
@@ -294,7 +295,7 @@ fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
         );
     }
     for key in ["patches", "patchesJson6902"] {
-        for (index, patch) in layer.list(key).iter().enumerate() {
+        for (index, patch) in list(&document.value, &format!("/{key}")).iter().enumerate() {
             let text = |key: &str| patch.get(key).and_then(Value::as_str);
             let target = patch.get("target").cloned().unwrap_or_default();
             add(
@@ -305,7 +306,7 @@ fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
             );
         }
     }
-    for (index, replicas) in layer.list("replicas").iter().enumerate() {
+    for (index, replicas) in list(&document.value, "/replicas").iter().enumerate() {
         // As a patch, so that it is found in the same way.
         let patch = json!({ "metadata": { "name": replicas.get("name") }, "spec": { "replicas": replicas.get("count") } });
         add(

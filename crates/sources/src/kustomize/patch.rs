@@ -48,7 +48,7 @@ pub(crate) fn patch(
         let real = fs::canonicalize(folder.join(path))
             .map_err(|_| format!("there is no component {path}"))?;
         if let Some(reason) = obstacle(&real) {
-            return Err(reason);
+            return Err(reason.text);
         }
         *component = json!(relative(&around, &real));
     }

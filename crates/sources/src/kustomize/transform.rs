@@ -93,6 +93,10 @@ fn namespace(object: &Value) -> &str {
     if own.is_empty() { "default" } else { own }
 }
 
+fn identity(object: &Value) -> [&str; 3] {
+    [text(object, "kind"), namespace(object), name(object)]
+}
+
 /// Returns whether a regular expression matches a whole text. `None`: it is not one of the simple ones that people write.
 fn matches(expression: &str, text: &str) -> Option<bool> {
     let expression = expression.trim_start_matches('^').trim_end_matches('$');
@@ -247,9 +251,17 @@ pub(crate) fn patch(
             if is_selected == Some(false) || object.value.is_null() {
                 continue;
             }
+            // Kustomize refuses a patch without a target that fits two objects.
+            if is_used && target.is_none() {
+                return None;
+            }
             is_used = true;
             let mut changed = object.value.clone();
             let result = is_selected.and_then(|_| change.apply(&mut changed));
+            // Later patches can name an object by each name that it had.
+            if !changed.is_null() && identity(&changed) != identity(&object.value) {
+                return None;
+            }
             if result.is_some() {
                 object.value = changed;
             } else if is_read(&object.value) {
@@ -503,8 +515,15 @@ fn renamed(item: &Value, image: &str) -> Option<String> {
         Some((name, tag)) if !tag.contains('/') => (name, Some(tag)),
         _ => (name, None),
     };
-    if name != text(item, "name") {
-        return Some(image.to_owned());
+    // For kustomize, the name is a regular expression, and it can have a tag.
+    let wanted = text(item, "name");
+    if name != wanted {
+        let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./:@".contains(letter);
+        let may_match = !wanted.chars().all(is_plain)
+            || [name, image.split('@').next()?, image]
+                .iter()
+                .any(|own| glob::matches(&wanted.replace('.', "?"), own));
+        return (!may_match).then(|| image.to_owned());
     }
     let given = |key: &str| match item.get(key) {
         None | Some(Value::Null) => Some(None),

@@ -7,6 +7,7 @@ use crate::model::input::{Content, Input, Renderer};
 use crate::model::note::{Note, NoteKind, Problem};
 use crate::model::object::Object;
 use crate::model::place::Place;
+use crate::model::reason::Reason;
 
 /// The result of reading one input.
 #[derive(Default)]
@@ -37,7 +38,7 @@ pub struct UnreadSource {
     /// Its place.
     pub place: Place,
     /// The reason why it was not read, and how to check it.
-    pub reason: String,
+    pub reason: Reason,
     /// The chart that it installs.
     pub chart: Option<String>,
 }
@@ -54,7 +55,7 @@ impl Loaded {
     }
 
     /// Returns a kustomization, a chart or a template that cannot be rendered.
-    pub(crate) fn not_rendered(position: usize, input: &Input, reason: &str) -> Self {
+    pub(crate) fn not_rendered(position: usize, input: &Input, reason: &Reason) -> Self {
         let kind = match input.content {
             Content::Folder(Renderer::Kustomize, _) => "kustomization",
             Content::Folder(Renderer::Helm, _) => "chart",
@@ -63,11 +64,11 @@ impl Loaded {
         let unread = UnreadSource {
             name: format!("{kind} {}", input.name),
             place: Place::whole(position, input.name.as_str()),
-            reason: reason.to_owned(),
+            reason: reason.clone(),
             chart: None,
         };
 
-        let message = format!("not judged: {reason}");
+        let message = format!("not judged: {}", reason.text);
         Self {
             unread: vec![unread],
             ..Self::only_note(position, input, NoteKind::NotJudged, &message)

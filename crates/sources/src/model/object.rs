@@ -9,6 +9,7 @@ use workload::kind::split_api_version;
 use crate::model::fault::Fault;
 use crate::model::input::STDIN;
 use crate::model::place::Place;
+use crate::model::reason::Reason;
 use crate::model::value::KeptValue;
 
 /// Chooses kinds of objects by their API group and their kind.
@@ -28,7 +29,7 @@ pub struct Object {
     pub faults: Vec<Fault>,
     /// For an object that deploys others, such as a `HelmRelease`: whether these were read, or the
     /// reason why not.
-    pub deploys: OnceLock<Result<(), String>>,
+    pub deploys: OnceLock<Result<(), Reason>>,
     pub(crate) value: KeptValue,
     /// The value before its variables got their defaults, if it has variables.
     pub(crate) with_variables: Option<Arc<Value>>,

@@ -19,6 +19,19 @@ pub fn absolute(path: &Path) -> PathBuf {
     normal
 }
 
+/// Returns the path without each `..` that follows a name. A relative path stays relative.
+pub(crate) fn normal(path: &Path) -> PathBuf {
+    let mut normal = PathBuf::new();
+    for component in path.components() {
+        if component == Component::ParentDir && normal.file_name().is_some() {
+            normal.pop();
+        } else {
+            normal.push(component);
+        }
+    }
+    normal
+}
+
 /// Returns the path from a folder to a file, both absolute.
 pub fn relative(from: &Path, to: &Path) -> PathBuf {
     let common = from

@@ -4,6 +4,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+/// The beginning of a text that stands in for an unknown parameter. It is valid as a name, as a host, and as plain YAML.
+pub const PLACEHOLDER: &str = "placeholder-";
+
 /// The value of an object.
 ///
 /// Each mapping in a [`Value`] takes at least 632 bytes, so an ordinary manifest takes 15 times as

@@ -14,6 +14,7 @@ use workload::kind::{pod_paths, split_api_version};
 use workload::{Node, Path};
 
 use crate::model::fault::{Annotation, Fault};
+use crate::model::json::scalar;
 use crate::model::loaded::Loaded;
 use crate::model::note::{Note, NoteKind};
 use crate::model::object::{Object, Origin};
@@ -282,7 +283,7 @@ fn substitute(value: &mut Value) {
             let default =
                 variable.and_then(|name| name.split_once(":=").or_else(|| name.split_once(":-")));
             if let Some((_, default)) = default.filter(|(_, default)| !default.contains('$')) {
-                *value = serde_json::from_str(default).unwrap_or_else(|_| default.into());
+                *value = scalar(default);
             }
         }
         _ => {}
@@ -290,7 +291,7 @@ fn substitute(value: &mut Value) {
 }
 
 /// Returns whether the object is a patch: a workload without pods, or without a selector and images, or a definition or configuration
-/// without content. The API server refuses most of them.
+/// without content, or a deployer without a source. The API server refuses most of them.
 fn is_patch(object: &Value) -> bool {
     let text = |field: &str| {
         object
@@ -301,6 +302,9 @@ fn is_patch(object: &Value) -> bool {
     let group = split_api_version(text("apiVersion")).map_or("", |(group, _)| group);
     match text("kind") {
         "CustomResourceDefinition" => return object["spec"]["group"].is_null(),
+        "Kustomization" if group == "kustomize.toolkit.fluxcd.io" => {
+            return object["spec"]["sourceRef"].is_null() && object["spec"]["path"].is_null();
+        }
         "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" => {
             return object.get("webhooks").is_none();
         }

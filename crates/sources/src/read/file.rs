@@ -11,6 +11,7 @@ use crate::model::loaded::Loaded;
 use crate::model::note::{Note, NoteKind, Problem};
 use crate::model::object::Object;
 use crate::model::place::Place;
+use crate::model::reason::{Cause, Reason};
 use crate::read::admit::{Drafts, NoObject, admit};
 use crate::read::opaque;
 
@@ -85,7 +86,7 @@ impl<'a> ParsedFile<'a> {
             return Loaded::only_note(position, input, NoteKind::Skipped, message);
         }
         if self.is_in_folder() && self.is_template() {
-            return Loaded::not_rendered(position, input, TEMPLATE);
+            return Loaded::not_rendered(position, input, &Reason::new(Cause::Template, TEMPLATE));
         }
         self.with_problems()
     }

@@ -11,6 +11,7 @@ use crate::model::input::{Input, is_helmfile};
 use crate::model::loaded::{Loaded, UnreadSource};
 use crate::model::note::{Note, NoteKind, Problem};
 use crate::model::place::Place;
+use crate::model::reason::{Cause, Reason};
 
 const GIT_CRYPT: &str = "git-crypt has encrypted it; to check it, run `git-crypt unlock` first";
 const SOPS: &str =
@@ -38,7 +39,14 @@ pub(crate) fn load(position: usize, input: &Input, bytes: &[u8]) -> Option<Loade
         loaded.unread.push(UnreadSource {
             name: format!("file {}", input.name),
             place,
-            reason: reason.to_owned(),
+            reason: Reason::new(
+                if reason == BINARY {
+                    Cause::Other
+                } else {
+                    Cause::Encrypted
+                },
+                reason,
+            ),
             chart: None,
         });
     } else if reason == BINARY {
@@ -99,7 +107,7 @@ fn helmfile(input: &Input, bytes: &[u8], place: &Place) -> Loaded {
                 place: place
                     .clone()
                     .at(document.locate(&format!("/releases/{index}"))),
-                reason: HELMFILE.to_owned(),
+                reason: Reason::new(Cause::Helmfile, HELMFILE),
                 chart: text("chart").map(str::to_owned),
             });
         }
@@ -109,7 +117,7 @@ fn helmfile(input: &Input, bytes: &[u8], place: &Place) -> Loaded {
         loaded.unread.push(UnreadSource {
             name: format!("helmfile {}", input.name),
             place: place.clone(),
-            reason: HELMFILE.to_owned(),
+            reason: Reason::new(Cause::Helmfile, HELMFILE),
             chart: None,
         });
     }

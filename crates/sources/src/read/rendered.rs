@@ -12,17 +12,6 @@ use crate::model::object::{Object, Origin, Written};
 use crate::model::place::Place;
 use crate::read::admit::{Drafts, admit};
 
-/// The reason why a folder is not rendered, and how to check it.
-pub(crate) struct NotRendered(pub(crate) String);
-
-impl NotRendered {
-    pub(crate) fn new(reason: &str, command: &str) -> Self {
-        Self(format!(
-            "{reason}; to check it, run `{command} | quorate check -`"
-        ))
-    }
-}
-
 /// A place in a file that a person edits.
 pub(crate) struct Spot {
     pub(crate) location: Location,

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::helm::charts::ChartName;
-use crate::helm::template;
+use crate::helm::template::{self, HelmOptions};
 use crate::model::object::Object;
-use crate::releases::reason::Reason;
+use crate::model::reason::Reason;
 use crate::releases::release::{Chart, Deployed, Release};
 use crate::releases::repository::Repository;
 use crate::releases::values::Values;
@@ -113,6 +113,7 @@ pub(super) fn release(
         values,
         place: object.place(""),
         changes: None,
+        options: HelmOptions::default(),
     };
     Ok(Deployed {
         releases: vec![release],

@@ -4,31 +4,34 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use cluster::DEFAULT_NAMESPACE;
 use rayon::prelude::*;
 use serde_json::Value;
 
-use crate::helm::charts::{ChartName, Charts, other_version, unpack};
-use crate::helm::template;
+use crate::helm::charts::{ChartName, Charts, unpack};
+use crate::helm::dependencies;
+use crate::helm::template::{self, HelmOptions};
 use crate::kustomize::build::RenderOptions;
 use crate::model::input::Input;
+use crate::model::json;
 use crate::model::loaded::Loaded;
 use crate::model::note::{Note, NoteKind};
 use crate::model::object::Object;
 use crate::model::place::Place;
-use crate::program::on_path;
-use crate::read::rendered::{self, NotRendered};
-use crate::releases::folders::{self, ArgoFolders};
+use crate::model::reason::{Cause, Reason};
+use crate::read::rendered;
+use crate::releases::folders::{Declaration, Folders, declaration};
 use crate::releases::installation::Installation;
 use crate::releases::origin::{ChartFiles, ReleaseFiles};
+use crate::releases::placeholder::{self, Probe};
 use crate::releases::post_render::Changes;
-use crate::releases::reason::Reason;
-use crate::releases::release::{Chart, DEPTH, Deployed, Release};
+use crate::releases::ranks::Ranks;
+use crate::releases::release::{Chart, DEPTH, Deployed, Folder, Rank, Release};
 use crate::releases::repository::{Repository, path_of};
 use crate::releases::values::{Given, Holder, Values};
-use crate::releases::{argo, configured, flux};
+use crate::releases::{argo, configured, flux, k3s, subcharts};
 
 /// The most releases that others install.
 const MAX_INSTALLED: usize = 10_000;
@@ -39,14 +42,27 @@ type ReadDeployer = fn(&Arc<Object>, &Value, &Repository<'_>) -> Result<Deployed
 /// Returns the function that reads an object. `None` if the object deploys nothing.
 fn reader_of(object: &Object) -> Option<ReadDeployer> {
     Some(match (object.group(), object.identity.kind.as_str()) {
-        ("helm.toolkit.fluxcd.io", "HelmRelease") => flux::helm_release,
-        ("kustomize.toolkit.fluxcd.io", "Kustomization") => flux::kustomization,
-        ("argoproj.io", "Application") => argo::application,
-        ("argoproj.io", "ApplicationSet") => argo::application_set,
-        ("helm.cattle.io", "HelmChart") => |object, value, _| flux::k3s(object, value),
+        ("helm.toolkit.fluxcd.io", "HelmRelease") => flux::helm_release::read,
+        ("kustomize.toolkit.fluxcd.io", "Kustomization") => flux::kustomization::read,
+        ("argoproj.io", "Application") => argo::application::read,
+        ("argoproj.io", "ApplicationSet") => argo::application_set::read,
+        ("helm.cattle.io", "HelmChart") => k3s::read,
         (configured::GROUP, configured::KIND) => configured::release,
         _ => return None,
     })
+}
+
+/// Returns whether an object can deploy folders of the repository.
+fn deploys_folders(object: &Object) -> bool {
+    reader_of(object).is_some()
+        && ["argoproj.io", "kustomize.toolkit.fluxcd.io"].contains(&object.group())
+}
+
+/// Returns the folders that an object deploys. Its failures are reported together with its releases.
+fn folders_of(object: &Arc<Object>, repository: &Repository<'_>) -> Vec<Folder> {
+    let deployed =
+        reader_of(object).and_then(|read| read(object, &object.value(), repository).ok());
+    deployed.unwrap_or_default().folders
 }
 
 /// The releases that the inputs declare.
@@ -62,8 +78,15 @@ pub(crate) struct Releases<'a> {
     used: HashSet<PathBuf>,
     /// The charts that are not in the folder of charts.
     missing: BTreeSet<ChartName>,
-    /// The folders that applications deploy, with the changes of each.
-    folders: ArgoFolders,
+    /// The deployers that are done, each with the reason why it is not judged as a whole.
+    done: HashMap<Declaration, Result<(), Reason>>,
+    /// The reasons why the folders of deployers are not judged as a whole.
+    folder_failures: HashMap<Declaration, Reason>,
+    /// The applications that charts have rendered, and whose folders are still to be deployed.
+    rendered_applications: Vec<Arc<Object>>,
+    ranks: Ranks,
+    /// The folders of dependencies that were rendered with the values of a chart that fails.
+    used_as_dependencies: Mutex<Vec<PathBuf>>,
     installations: Vec<Installation>,
 }
 
@@ -79,7 +102,8 @@ pub(crate) struct Expanded {
 #[derive(Default)]
 struct Deployment {
     loaded: Vec<Loaded>,
-    folders: Vec<(PathBuf, Arc<Changes>)>,
+    /// The objects of each source, if an application has several.
+    ranked: Vec<(Rank, Vec<Arc<Object>>)>,
     notes: Vec<String>,
     failures: Vec<Reason>,
     used: Vec<PathBuf>,
@@ -123,7 +147,11 @@ impl<'a> Releases<'a> {
             installed: 0,
             used: HashSet::new(),
             missing: BTreeSet::new(),
-            folders: ArgoFolders::new(),
+            done: HashMap::new(),
+            folder_failures: HashMap::new(),
+            rendered_applications: Vec::new(),
+            ranks: Ranks::default(),
+            used_as_dependencies: Mutex::default(),
             installations: Vec::new(),
         }
     }
@@ -139,15 +167,36 @@ impl<'a> Releases<'a> {
             (0..inputs.len()).partition(|position| inputs[*position].chart().is_some());
 
         releases.use_charts_of_helmfiles(loaded);
-        folders::deploy_by_flux(inputs, options, &mut releases.repository, loaded);
-        releases.expand(loaded, &others);
+        for own in &*loaded {
+            releases.repository.add(&own.objects);
+        }
+
+        let deployers = objects_at(loaded, &others).filter(|object| deploys_folders(object));
+        let deployers: Vec<_> = deployers.collect();
+        let mut folders = Folders::new(inputs, options, loaded, folders_of);
+        folders.deploy(
+            &deployers,
+            &deploys_folders,
+            &mut releases.repository,
+            &mut releases.ranks,
+            loaded,
+        );
+        releases.folder_failures = std::mem::take(&mut folders.failures);
+        releases.expand(objects_at(loaded, &others).collect(), loaded);
+        releases.deploy_rendered_applications(&mut folders, loaded);
 
         // Charts come last: those that a release uses are judged with its values only.
         let mut unused = charts.clone();
         unused.retain(|position| !releases.uses(&inputs[*position]));
         releases.render_charts(loaded, &unused);
-        releases.expand(loaded, &unused);
-        folders::change_by_argo(inputs, &releases.folders, loaded);
+        let rendered: Vec<_> = objects_at(loaded, &unused).collect();
+        releases.repository.add(&rendered);
+        releases.keep_applications(&rendered);
+        releases.expand(rendered, loaded);
+        releases.deploy_rendered_applications(&mut folders, loaded);
+
+        folders.skip_left_out(loaded);
+        releases.ranks.remove_replaced(loaded);
 
         // A chart that was rendered just now may use another one.
         charts.retain(|position| releases.uses(&inputs[*position]));
@@ -177,14 +226,54 @@ impl<'a> Releases<'a> {
         }
     }
 
-    /// Adds the objects of all releases that the inputs at these positions declare.
-    fn expand(&mut self, loaded: &mut [Loaded], positions: &[usize]) {
-        let mut next: Vec<Arc<Object>> = Vec::new();
-        for position in positions {
-            self.repository.add(&loaded[*position].objects);
-            next.extend_from_slice(&loaded[*position].objects);
-        }
+    /// Remembers the applications of Argo CD among the objects of a chart.
+    fn keep_applications(&mut self, objects: &[Arc<Object>]) {
+        let is_application =
+            |object: &&Arc<Object>| deploys_folders(object) && object.group() == "argoproj.io";
+        self.rendered_applications
+            .extend(objects.iter().filter(is_application).cloned());
+    }
 
+    /// Deploys the folders of applications that charts have rendered. The deployers in these folders are mostly done by now.
+    fn deploy_rendered_applications(&mut self, folders: &mut Folders<'_>, loaded: &mut [Loaded]) {
+        for _ in 0..DEPTH {
+            let applications = std::mem::take(&mut self.rendered_applications);
+            if applications.is_empty() {
+                return;
+            }
+            let is_new = |object: &Object| {
+                deploys_folders(object) && !self.done.contains_key(&declaration(object))
+            };
+            let mut deployed = folders.deploy(
+                &applications,
+                &is_new,
+                &mut self.repository,
+                &mut self.ranks,
+                loaded,
+            );
+
+            for application in &applications {
+                if let Some(failure) = folders.failures.remove(&declaration(application)) {
+                    let note = note(application, format!("not judged: {}", failure.text));
+                    loaded[application.input].notes.push(note);
+                }
+            }
+            self.folder_failures.extend(folders.failures.drain());
+
+            deployed.retain(|object| reader_of(object).is_some());
+            deployed.retain(|object| match self.done.get(&declaration(object)) {
+                Some(result) => {
+                    object.deploys.get_or_init(|| result.clone());
+                    false
+                }
+                None => true,
+            });
+            self.expand(deployed, loaded);
+        }
+    }
+
+    /// Adds the objects of all releases that these objects declare.
+    fn expand(&mut self, mut next: Vec<Arc<Object>>, loaded: &mut [Loaded]) {
         for depth in 0..=DEPTH {
             next.retain(|object| reader_of(object).is_some() && self.is_new(object));
             if depth > 0 {
@@ -229,47 +318,47 @@ impl<'a> Releases<'a> {
         }
         self.used.extend(deployment.used);
         self.missing.extend(deployment.missing);
-        for (folder, changes) in deployment.folders {
-            self.folders.entry(folder).or_default().push(changes);
+        for (rank, objects) in &deployment.ranked {
+            self.ranks.add(deployer.input, rank, objects);
         }
 
-        let note = |message: String| Note {
-            kind: NoteKind::NotJudged,
-            place: deployer.place(""),
-            object: Some(deployer.identity.clone()),
-            message,
-        };
+        let note = |message| note(deployer, message);
         loaded.notes.extend(deployment.notes.into_iter().map(note));
         for part in deployment.loaded {
             self.repository.add(&part.objects);
+            self.keep_applications(&part.objects);
             loaded.append(part);
         }
 
-        let failure = deployment.failures.into_iter().next();
-        if let Some(failure) = &failure {
+        let declaration = declaration(deployer);
+        let mut failures = deployment.failures;
+        failures.extend(self.folder_failures.get(&declaration).cloned());
+        // An application set can fail many times for one cause.
+        let mut causes = HashSet::new();
+        for failure in failures
+            .iter()
+            .filter(|failure| causes.insert(failure.cause))
+        {
             // Without the name of the chart, the report can join the notes about many releases.
-            let why = match failure.missing {
-                Some(_) => format!(
+            let why = match failure.cause {
+                Cause::MissingChart => format!(
                     "its chart is not in the folder of charts; {}",
                     self.advice(deployer.input)
                 ),
-                None => failure.text.clone(),
+                _ => failure.text.clone(),
             };
             loaded.notes.push(note(format!("not judged: {why}")));
         }
-        deployer
-            .deploys
-            .get_or_init(|| failure.map_or(Ok(()), |failure| Err(failure.text)));
+
+        let result = failures.into_iter().next().map_or(Ok(()), Err);
+        deployer.deploys.get_or_init(|| result.clone());
+        self.done.insert(declaration, result);
     }
 
-    /// Returns the note that another version of a chart is used.
+    /// Returns the note that another chart than the wanted one may be used.
     fn other_version(&self, input: usize, wanted: &ChartName) -> Option<String> {
-        let version = self.charts.find(wanted)?.version;
-        Some(format!(
-            "{}; {}",
-            other_version(wanted, &version),
-            self.advice(input)
-        ))
+        let doubt = self.charts.find(wanted)?.doubt(wanted)?;
+        Some(format!("{doubt}; {}", self.advice(input)))
     }
 
     /// Returns the command that gets the missing charts of an input.
@@ -292,10 +381,17 @@ impl<'a> Releases<'a> {
             }
         };
         deployment.notes = deployed.notes;
-        deployment.folders = deployed.folders;
         deployment.failures = deployed.failures;
         for release in deployed.releases {
             self.release(input, &release, 0, &mut deployment);
+        }
+        for (rank, release) in deployed.ranked {
+            let before = deployment.loaded.len();
+            self.release(input, &release, 0, &mut deployment);
+            let objects = deployment.loaded[before..]
+                .iter()
+                .flat_map(|part| part.objects.clone());
+            deployment.ranked.push((rank, objects.collect()));
         }
         deployment
     }
@@ -304,12 +400,31 @@ impl<'a> Releases<'a> {
     fn release(&self, input: usize, release: &Release, depth: usize, deployment: &mut Deployment) {
         match self.render(input, release, deployment) {
             Ok(mut loaded) => {
+                if depth == 0 && loaded.objects.is_empty() && loaded.notes.is_empty() {
+                    deployment.notes.push(format!(
+                        "the release {} has no objects with these values",
+                        release.name
+                    ));
+                }
                 if let Chart::Folder(folder, _) = &release.chart {
                     deployment.used.extend(fs::canonicalize(folder));
                 }
 
+                if release.options.has_placeholders {
+                    let dependent = self.leave_out_dependent(input, release, &mut loaded);
+                    deployment.failures.extend(dependent);
+                }
                 if let Some(changes) = &release.changes {
-                    loaded.objects = changes.apply(&loaded.objects, input, &mut deployment.notes);
+                    loaded.objects =
+                        changes.apply(&loaded.objects, input, &mut deployment.failures);
+                    // Post renderers get the output of Helm as it is.
+                    let namespace = Changes::new(&changes.by, Path::new(""))
+                        .with_namespace("", Some(&release.namespace));
+                    loaded.objects = Arc::new(namespace.keeping_namespaces()).apply(
+                        &loaded.objects,
+                        input,
+                        &mut deployment.failures,
+                    );
                 }
                 // A dependency that is rendered by itself has other names for its values.
                 if depth == 0 {
@@ -323,18 +438,53 @@ impl<'a> Releases<'a> {
                 deployment.loaded.push(loaded);
             }
             Err(reason) => {
-                deployment.missing.extend(reason.missing.clone());
                 deployment.failures.push(reason);
-                let subcharts = if depth < DEPTH {
-                    subcharts(release)
-                } else {
-                    Vec::new()
-                };
-                for subchart in subcharts {
-                    self.release(input, &subchart, depth + 1, deployment);
-                }
+                self.subcharts(input, release, depth, deployment);
             }
         }
+    }
+
+    /// Renders the local dependencies of a chart that cannot be rendered as a whole.
+    fn subcharts(&self, input: usize, parent: &Release, depth: usize, deployment: &mut Deployment) {
+        if depth >= DEPTH {
+            return;
+        }
+        let subcharts = subcharts::of(parent);
+        deployment.used.extend(subcharts.disabled);
+        for subchart in subcharts.enabled {
+            self.release(input, &subchart, depth + 1, deployment);
+        }
+    }
+
+    /// Leaves out the objects of a release that depend on a placeholder for a number or a switch.
+    fn leave_out_dependent(
+        &self,
+        input: usize,
+        release: &Release,
+        loaded: &mut Loaded,
+    ) -> Option<Reason> {
+        let defaults = match &release.chart {
+            Chart::Folder(folder, _) => json::read(&folder.join("values.yaml")),
+            Chart::Named(wanted) => {
+                let text = unpack(&self.charts.find(wanted)?.file).remove("values.yaml");
+                text.and_then(|text| json::parse(&text)).unwrap_or_default()
+            }
+        };
+        let Probe { names, values } = Probe::new(&release.values, &defaults);
+        if names.is_empty() {
+            return None;
+        }
+
+        let mut probe = release.clone();
+        probe.values.extend(values);
+        let probed = self.render(input, &probe, &mut Deployment::default());
+        let probed = probed.unwrap_or_default().objects;
+        placeholder::keep_independent(&mut loaded.objects, &probed).then(|| {
+            let names = names.join(", ");
+            let text =
+                format!("some of its objects depend on {names}, which only its generator knows");
+            Reason::new(Cause::Generator, text)
+        })
     }
 
     fn render(
@@ -354,18 +504,15 @@ impl<'a> Releases<'a> {
                 "the chart {chart} is not in the folder of charts; {}",
                 self.advice(input)
             );
-            Reason {
-                text: reason,
-                missing: Some(chart),
-            }
+            Reason::new(Cause::MissingChart, reason)
         };
         let mut files = HashMap::new();
         let (chart, shown) = match &release.chart {
             Chart::Folder(folder, shown) => {
                 let copy = scratch.path().join("chart");
-                let wanted = template::wanted(folder, self.charts);
+                let wanted = dependencies::wanted(folder, self.charts);
                 deployment.missing.extend(wanted.iter().cloned());
-                let chart = template::complete(folder, &copy, self.charts).map_err(missing)?;
+                let chart = dependencies::complete(folder, &copy, self.charts).map_err(missing)?;
                 deployment.notes.extend(
                     wanted
                         .iter()
@@ -374,14 +521,14 @@ impl<'a> Releases<'a> {
                 (chart, shown.clone())
             }
             Chart::Named(wanted) => {
+                if !self.charts.has(wanted) {
+                    deployment.missing.push(wanted.clone());
+                    deployment.notes.extend(self.other_version(input, wanted));
+                }
                 let packed = self
                     .charts
                     .find(wanted)
                     .ok_or_else(|| missing(wanted.clone()))?;
-                if !packed.is_wanted {
-                    deployment.missing.push(wanted.clone());
-                    deployment.notes.extend(self.other_version(input, wanted));
-                }
                 files = unpack(&packed.file);
                 (packed.file, wanted.name.clone())
             }
@@ -395,28 +542,24 @@ impl<'a> Releases<'a> {
                     fs::write(&file, text).map_err(io)?;
                     arguments.extend(["--values".into(), file.into()]);
                 }
-                Given::Packed(name) => {
-                    let text = files
-                        .get(name)
-                        .ok_or_else(|| format!("its chart has no file {name}"))?;
-                    let file = scratch.path().join(format!("{number}.yaml"));
-                    fs::write(&file, text).map_err(io)?;
-                    arguments.extend(["--values".into(), file.into()]);
+                Given::Packed(wanted) => {
+                    for (index, text) in wanted.texts(&files)?.into_iter().enumerate() {
+                        let file = scratch.path().join(format!("{number}-{index}.yaml"));
+                        fs::write(&file, text).map_err(io)?;
+                        arguments.extend(["--values".into(), file.into()]);
+                    }
                 }
                 Given::Argument(argument) => arguments.push(argument.into()),
             }
         }
-        if on_path("helm").is_none() {
-            return Err(template::NO_HELM.to_owned().into());
-        }
-        let text = template::run_helm(&chart, &release.name, &arguments).map_err(|error| {
+        template::require_helm()?;
+        let text = template::run_helm(&chart, &release.name, &release.options, &arguments).map_err(|error| {
             let command = format!(
                 "helm template {} {shown} --values FILE | quorate check -",
                 release.name
             );
-            format!(
-                "`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`"
-            )
+            let text = format!("`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`");
+            Reason::new(Cause::HelmFails, text)
         })?;
         let folder = match &release.chart {
             Chart::Folder(folder, shown) => Some((folder.clone(), shown.clone())),
@@ -440,11 +583,17 @@ impl<'a> Releases<'a> {
             Some((
                 *position,
                 self.chart(*position, folder),
-                template::wanted(folder, self.charts),
+                dependencies::wanted(folder, self.charts),
             ))
         };
         let charts: Vec<_> = positions.par_iter().filter_map(render).collect();
 
+        let dependencies = self.used_as_dependencies.get_mut();
+        self.used.extend(
+            dependencies
+                .unwrap_or_else(PoisonError::into_inner)
+                .drain(..),
+        );
         for (position, (content, installation), missing) in charts {
             self.installations.extend(installation);
             loaded[position] = content;
@@ -461,6 +610,7 @@ impl<'a> Releases<'a> {
             chart: Chart::Folder(folder.to_owned(), input.name.clone()),
             values: Vec::new(),
             changes: None,
+            options: HelmOptions::default(),
             place: Place::whole(position, input.name.as_str()),
         };
 
@@ -487,52 +637,36 @@ impl<'a> Releases<'a> {
                 };
                 return (loaded, Some(installation));
             }
-            Err(NotRendered(reason)) => Loaded::not_rendered(position, input, &reason),
+            Err(reason) => Loaded::not_rendered(position, input, &reason),
         };
 
         let mut deployment = Deployment::default();
-        for subchart in subcharts(&release) {
-            self.release(position, &subchart, 1, &mut deployment);
-        }
+        self.subcharts(position, &release, 0, &mut deployment);
 
         for part in deployment.loaded {
             loaded.append(part);
         }
+        self.used_as_dependencies
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .extend(deployment.used);
         (loaded, None)
     }
 }
 
-/// Returns the charts in the folder `charts` of a release's chart, each as a release with its part of the values.
-fn subcharts(release: &Release) -> Vec<Release> {
-    let Chart::Folder(folder, shown) = &release.chart else {
-        return Vec::new();
-    };
-    let entries = fs::read_dir(folder.join("charts"))
-        .into_iter()
-        .flatten()
-        .flatten();
-    let mut folders: Vec<PathBuf> = entries
-        .map(|entry| entry.path())
-        .filter(|path| path.join(template::FILE).is_file())
-        .collect();
-    folders.sort();
-    let subchart = |folder: PathBuf| {
-        let name = folder.file_name()?.to_str()?.to_owned();
-        let shown = Path::new(shown)
-            .join("charts")
-            .join(&name)
-            .display()
-            .to_string();
-        let values = release
-            .values
-            .iter()
-            .filter_map(|values| values.of_subchart(&name))
-            .collect();
-        Some(Release {
-            chart: Chart::Folder(folder, shown),
-            values,
-            ..release.clone()
-        })
-    };
-    folders.into_iter().filter_map(subchart).collect()
+/// Returns the objects of the inputs at these positions.
+fn objects_at(loaded: &[Loaded], positions: &[usize]) -> impl Iterator<Item = Arc<Object>> {
+    positions
+        .iter()
+        .flat_map(|position| loaded[*position].objects.iter().cloned())
+}
+
+/// Returns a note about a deployer.
+fn note(deployer: &Object, message: String) -> Note {
+    Note {
+        kind: NoteKind::NotJudged,
+        place: deployer.place(""),
+        object: Some(deployer.identity.clone()),
+        message,
+    }
 }

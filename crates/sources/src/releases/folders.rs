@@ -1,371 +1,424 @@
 //! The folders of the repository that Flux or Argo CD deploy.
 //!
-//! With Flux, their objects join the input that declares the `Kustomization`, as the cluster gets
-//! them. So a folder can be in several environments.
+//! Their objects join the input that declares the deployer, as the cluster gets them. So a folder can be in several environments.
+//! Only a folder that is the single source of a single `Application` keeps its objects, and with them the name of its environment.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use manifest::Location;
 use policy::ObjectRef;
 use rayon::prelude::*;
 
-use crate::kustomize::build::{self, RenderOptions};
-use crate::kustomize::file::is_kustomization;
-use crate::model::input::{Content, Input, Renderer};
+use crate::kustomize::build::RenderOptions;
+use crate::model::input::Input;
 use crate::model::loaded::Loaded;
-use crate::model::note::{Note, NoteKind};
+use crate::model::note::NoteKind;
 use crate::model::object::Object;
-use crate::model::paths::absolute;
-use crate::read::rendered;
-use crate::releases::directory::Choice;
-use crate::releases::flux;
-use crate::releases::post_render::Changes;
-use crate::releases::release::DEPTH;
+use crate::model::reason::{Cause, Reason};
+use crate::releases::folder_build::{Builder, Job, Outcome};
+use crate::releases::parts::Index;
+use crate::releases::ranks::Ranks;
+use crate::releases::release::{DEPTH, Files, Folder};
 use crate::releases::repository::{Repository, path_of};
 
 /// The most objects that folders may add by being deployed more than once.
 const MAX_COPIES: usize = 100_000;
 
-/// The folders that applications of Argo CD deploy, with the changes of each application.
-pub(super) type ArgoFolders = BTreeMap<PathBuf, Vec<Arc<Changes>>>;
+/// Returns the folders that an object deploys.
+pub(super) type FoldersOf = fn(&Arc<Object>, &Repository<'_>) -> Vec<Folder>;
 
-/// Gives the objects in folders that Flux deploys to the inputs that declare this.
-pub(super) fn deploy_by_flux(
-    inputs: &[Input],
-    options: &RenderOptions,
-    repository: &mut Repository<'_>,
-    loaded: &mut [Loaded],
-) {
-    let mut waiting = deployers(loaded.iter().flat_map(|own| &own.objects));
-    if waiting.is_empty() {
-        return;
-    }
-    for own in &*loaded {
-        repository.add(&own.objects);
-    }
+/// Tells a deployer from others, and stays the same if another one changes it: its place and its name.
+pub(super) type Declaration = ((Arc<str>, Option<Location>), Option<String>);
 
-    let mut flux = Flux {
-        inputs,
-        options,
-        repository,
-        folders: Folders::new(inputs, loaded),
-        seen: HashSet::new(),
-        moved: HashSet::new(),
-        copies: 0,
-        results: BTreeMap::new(),
-    };
-    while !waiting.is_empty() {
-        let mut next = flux.take_outermost(&mut waiting);
-        for _ in 0..DEPTH {
-            next = flux.deploy(next, loaded);
-        }
-        // Another `Kustomization` has deployed these, with its changes.
-        waiting.retain(|deployer| !flux.moved.contains(&deployer.input));
-    }
-    flux.finish(loaded);
+pub(super) fn declaration(deployer: &Object) -> Declaration {
+    (deployer.place("").start(), deployer.identity.name.clone())
 }
 
-/// Returns the `Kustomization`s of Flux among the objects.
-fn deployers<'a>(objects: impl IntoIterator<Item = &'a Arc<Object>>) -> Vec<Arc<Object>> {
-    let objects = objects.into_iter();
-    objects
-        .filter(|object| flux::is_kustomization(object))
-        .cloned()
-        .collect()
-}
-
-/// The progress of deploying the folders of Flux.
-struct Flux<'a> {
+/// The progress of deploying folders.
+pub(super) struct Folders<'a> {
     inputs: &'a [Input],
-    options: &'a RenderOptions,
-    repository: &'a Repository<'a>,
-    folders: Folders,
+    folders_of: FoldersOf,
+    index: Index<'a>,
+    builder: Builder<'a>,
     /// The deployers that are done, with their inputs, so that a circle ends.
     seen: HashSet<(usize, ObjectRef)>,
-    /// The inputs whose objects now belong to a deployer.
-    moved: HashSet<usize>,
+    /// The number of applications of Argo CD that deploy each folder.
+    applications: HashMap<PathBuf, usize>,
+    /// The inputs whose objects a deployer has taken.
+    taken: HashSet<usize>,
+    /// The inputs that a deployer leaves out, each with the name of that deployer.
+    left_out: BTreeMap<usize, String>,
+    /// The same for inputs in folders that it does not enter.
+    not_entered: BTreeMap<usize, String>,
     /// The number of objects in folders that were deployed before.
     copies: usize,
-    /// The deployed objects, by the input of their deployer.
-    results: BTreeMap<usize, Vec<Arc<Object>>>,
+    /// The deployed objects that no input has yet, each with whether Flux deploys it.
+    results: Vec<(Arc<Object>, bool)>,
+    /// The reasons why deployers are not judged as a whole.
+    pub(super) failures: HashMap<Declaration, Reason>,
 }
 
-/// A `Kustomization` of Flux with the folder that it deploys.
-struct FolderDeployer {
-    object: Arc<Object>,
-    path: PathBuf,
-    folder: Folder,
-}
-
-impl Flux<'_> {
-    fn with_folder(&self, object: &Arc<Object>) -> Option<FolderDeployer> {
-        let path = flux::folder_of(object, &object.value(), self.repository)?;
-        Some(FolderDeployer {
-            object: Arc::clone(object),
-            folder: self.folders.find(&path)?,
-            path,
-        })
-    }
-
-    /// Removes and returns the deployers that no other one deploys; of a circle, the first.
-    fn take_outermost(&self, waiting: &mut Vec<Arc<Object>>) -> Vec<Arc<Object>> {
-        let mut deployed_by: HashMap<usize, Vec<Arc<Object>>> = HashMap::new();
-        for deployer in waiting.iter().filter_map(|object| self.with_folder(object)) {
-            for input in deployer.folder.inputs() {
-                deployed_by
-                    .entry(*input)
-                    .or_default()
-                    .push(Arc::clone(&deployer.object));
-            }
-        }
-
-        let is_outermost = |object: &mut Arc<Object>| {
-            let mut deployers = deployed_by.get(&object.input).into_iter().flatten();
-            deployers.all(|deployer| Arc::ptr_eq(deployer, object))
-        };
-        let outermost: Vec<_> = waiting.extract_if(.., is_outermost).collect();
-        if outermost.is_empty() {
-            vec![waiting.remove(0)]
-        } else {
-            outermost
-        }
-    }
-
-    /// Deploys the folders of these objects. Returns the deployers in those folders.
-    fn deploy(&mut self, mut objects: Vec<Arc<Object>>, loaded: &mut [Loaded]) -> Vec<Arc<Object>> {
-        objects.retain(|object| self.seen.insert((object.input, object.identity.clone())));
-        let found: Vec<_> = objects
-            .iter()
-            .filter_map(|object| self.with_folder(object))
-            .collect();
-        self.build(&found, loaded);
-        let applied: Vec<_> = found
-            .par_iter()
-            .map(|deployer| self.apply(deployer))
-            .collect();
-
-        let mut next = Vec::new();
-        for (deployer, (objects, notes)) in found.iter().zip(applied) {
-            let moved_before = self.moved.len();
-            self.moved.extend(deployer.folder.inputs());
-            if self.moved.len() == moved_before {
-                self.copies += objects.len();
-            }
-            if self.copies > MAX_COPIES {
-                continue;
-            }
-
-            let home = deployer.object.input;
-            loaded[home].notes.extend(notes);
-            next.extend(deployers(&objects));
-            self.results.entry(home).or_default().extend(objects);
-        }
-        next
-    }
-
-    /// Returns the objects in the folder of a deployer with its changes, and notes about those.
-    fn apply(&self, deployer: &FolderDeployer) -> (Vec<Arc<Object>>, Vec<Note>) {
-        let FolderDeployer {
-            object,
-            path,
-            folder,
-        } = deployer;
-        let changes = Arc::new(flux::changes(
-            object,
-            &object.value(),
-            path,
-            self.repository,
-        ));
-
-        let mut notes = Vec::new();
-        let objects = changes.apply(&self.folders.objects(folder), object.input, &mut notes);
-        (
-            objects,
-            notes
-                .into_iter()
-                .map(|message| changes.note(message))
-                .collect(),
-        )
-    }
-
-    /// Builds the kustomizations of these deployers that are no inputs.
-    fn build(&mut self, deployers: &[FolderDeployer], loaded: &mut [Loaded]) {
-        let mut missing: BTreeMap<&PathBuf, usize> = BTreeMap::new();
-        for deployer in deployers {
-            if let Folder::Built(path) = &deployer.folder
-                && !self.folders.built.contains_key(path)
-            {
-                missing.insert(path, deployer.object.input);
-            }
-        }
-
-        let build = |(path, home): (&PathBuf, usize)| {
-            let built = build::build(path, self.options)
-                .map(|(text, files)| rendered::load(home, &self.inputs[home], &text, files));
-            (path.clone(), home, built.unwrap_or_default())
-        };
-        let built: Vec<_> = missing.into_par_iter().map(build).collect();
-
-        for (path, home, mut content) in built {
-            self.folders
-                .built
-                .insert(path, std::mem::take(&mut content.objects));
-            loaded[home].append(content);
-        }
-    }
-
-    /// Moves the deployed objects from their own inputs to those of their deployers.
-    fn finish(self, loaded: &mut [Loaded]) {
-        for input in self.moved {
-            loaded[input].objects.clear();
-        }
-
-        for (input, mut objects) in self.results {
-            // Of two that deploy the same folder to the same place, the last one counts.
-            let mut seen = HashSet::new();
-            objects.reverse();
-            objects.retain(|object| {
-                seen.insert((
-                    object.identity.clone(),
-                    Arc::clone(&object.file),
-                    object.fields.index(),
-                ))
-            });
-            objects.reverse();
-            loaded[input].objects.extend(objects);
-        }
-    }
-}
-
-/// Changes the objects in the folders that a single application of Argo CD deploys.
-pub(super) fn change_by_argo(inputs: &[Input], deployed: &ArgoFolders, loaded: &mut [Loaded]) {
-    if deployed.is_empty() {
-        return;
-    }
-
-    let folders = Folders::new(inputs, loaded);
-    for (path, changes) in deployed {
-        let ([changes], Some(folder)) = (&changes[..], folders.find(path)) else {
-            continue;
-        };
-        for &position in folder.inputs() {
-            let input = &inputs[position];
-            let file = path_of(input);
-            let has_file = |other: &PathBuf| {
-                other != path && other.starts_with(path) && file.starts_with(other)
-            };
-            if deployed.keys().any(has_file) {
-                continue;
-            }
-
-            match changes
-                .directory
-                .choice(file.strip_prefix(path).unwrap_or(&file))
-            {
-                Choice::Deployed => {
-                    let own = &mut loaded[position];
-                    let mut notes = Vec::new();
-                    own.objects = changes.apply(&own.objects, position, &mut notes);
-                    own.notes
-                        .extend(notes.into_iter().map(|message| changes.note(message)));
-                }
-                // A file that the user names is judged.
-                Choice::LeftOut if input.folder.is_some() => {
-                    let message =
-                        format!("skipped: the {} does not deploy this file", changes.name());
-                    loaded[position] =
-                        Loaded::only_note(position, input, NoteKind::Skipped, &message);
-                }
-                Choice::LeftOut | Choice::Elsewhere => {}
-            }
-        }
-    }
-}
-
-/// The folders of the inputs, with the objects that they have.
-struct Folders {
-    /// The objects of each input.
-    objects: Vec<Vec<Arc<Object>>>,
-    /// The inputs by their paths.
-    inputs: BTreeMap<PathBuf, usize>,
-    /// The kustomizations that are no inputs, because others use them.
-    built: HashMap<PathBuf, Vec<Arc<Object>>>,
-}
-
-/// The objects of a folder.
-enum Folder {
-    Inputs(Vec<usize>),
-    Built(PathBuf),
-}
-
-impl Folder {
-    /// Returns the positions of the inputs in the folder.
-    fn inputs(&self) -> &[usize] {
-        match self {
-            Self::Inputs(inputs) => inputs,
-            Self::Built(_) => &[],
-        }
-    }
-}
-
-impl Folders {
-    fn new(inputs: &[Input], loaded: &[Loaded]) -> Self {
-        let path = |(position, input): (usize, &Input)| match &input.content {
-            Content::File(path) | Content::Folder(Renderer::Kustomize, path) => {
-                Some((absolute(path), position))
-            }
-            _ => None,
-        };
+impl<'a> Folders<'a> {
+    /// Prepares to deploy folders. `loaded` has the objects of the inputs as they were read.
+    pub(super) fn new(
+        inputs: &'a [Input],
+        options: &'a RenderOptions,
+        loaded: &[Loaded],
+        folders_of: FoldersOf,
+    ) -> Self {
         Self {
-            objects: loaded.iter().map(|own| own.objects.clone()).collect(),
-            inputs: inputs.iter().enumerate().filter_map(path).collect(),
-            built: HashMap::new(),
+            inputs,
+            folders_of,
+            index: Index::new(inputs),
+            builder: Builder::new(inputs, options, loaded),
+            seen: HashSet::new(),
+            applications: HashMap::new(),
+            taken: HashSet::new(),
+            left_out: BTreeMap::new(),
+            not_entered: BTreeMap::new(),
+            copies: 0,
+            results: Vec::new(),
+            failures: HashMap::new(),
         }
     }
 
-    /// Returns the inputs that Flux deploys if it gets a folder. `None`: there are none.
-    ///
-    /// Without a `kustomization.yaml`, Flux takes all files and the kustomizations below the folder.
-    fn find(&self, folder: &Path) -> Option<Folder> {
-        if is_kustomization(folder) {
-            let own = self.inputs.get(folder);
-            return Some(own.map_or_else(
-                || Folder::Built(folder.to_owned()),
-                |own| Folder::Inputs(vec![*own]),
-            ));
+    /// Deploys the folders of these objects, and then those of the deployers in them that are `wanted`. Returns the deployed objects.
+    pub(super) fn deploy(
+        &mut self,
+        objects: &[Arc<Object>],
+        wanted: &dyn Fn(&Object) -> bool,
+        repository: &mut Repository<'_>,
+        ranks: &mut Ranks,
+        loaded: &mut [Loaded],
+    ) -> Vec<Arc<Object>> {
+        let mut waiting = self.with_inputs(objects, repository);
+        while !waiting.is_empty() {
+            let mut next = take_outermost(&mut waiting);
+            for _ in 0..DEPTH {
+                next = self.deploy_round(next, repository, ranks, loaded);
+                repository.add(&next);
+                next.retain(|object| wanted(object));
+            }
+            // Another one has deployed these, with its changes.
+            waiting.retain(|(deployer, _)| {
+                let is_own = |object: &Arc<Object>| Arc::ptr_eq(object, deployer);
+                !self.taken.contains(&deployer.input)
+                    || !self.builder.objects[deployer.input].iter().any(is_own)
+            });
         }
-        let mut kustomizations: HashMap<&Path, bool> = HashMap::new();
-        let mut own = Vec::new();
-        for (path, input) in self
-            .inputs
-            .range(folder.to_owned()..)
-            .take_while(|(path, _)| path.starts_with(folder))
+        self.hand_over(loaded)
+    }
+
+    /// Returns each deployer of folders with the inputs that it deploys, and counts the applications of each folder.
+    fn with_inputs(
+        &mut self,
+        objects: &[Arc<Object>],
+        repository: &Repository<'_>,
+    ) -> Vec<(Arc<Object>, Vec<usize>)> {
+        let all: Vec<Vec<Folder>> = objects
+            .par_iter()
+            .map(|object| (self.folders_of)(object, repository))
+            .collect();
+        for folder in all
+            .iter()
+            .flatten()
+            .filter(|folder| matches!(folder.files, Files::OfArgo(_)))
         {
-            let mut between = path
-                .ancestors()
-                .skip(1)
-                .take_while(|above| above.starts_with(folder) && *above != folder);
-            // Its own file decides what is deployed.
-            if !between.any(|above| {
-                *kustomizations
-                    .entry(above)
-                    .or_insert_with(|| is_kustomization(above))
-            }) {
-                own.push(*input);
+            *self.applications.entry(folder.path.clone()).or_default() += 1;
+        }
+
+        let deployers = objects
+            .iter()
+            .zip(all)
+            .filter(|(_, folders)| !folders.is_empty());
+        let with_inputs = deployers.map(|(object, folders)| {
+            let jobs = folders
+                .into_iter()
+                .map(|folder| self.job(folder, repository));
+            (
+                Arc::clone(object),
+                jobs.flat_map(|job| Vec::from_iter(job.parts.inputs()))
+                    .collect(),
+            )
+        });
+        with_inputs.collect()
+    }
+
+    fn job(&self, folder: Folder, repository: &Repository<'_>) -> Job {
+        let by = &folder.changes.by;
+        let root = repository
+            .path(by, "")
+            .unwrap_or_else(|| folder.path.clone());
+        let parts = self
+            .index
+            .parts(&folder, &root, &|path| self.applications.contains_key(path));
+
+        let is_free =
+            |input: Option<usize>| input.is_some_and(|input| !self.taken.contains(&input));
+        let stays = matches!(folder.files, Files::OfArgo(_))
+            && folder.rank.is_none()
+            && self
+                .applications
+                .get(&folder.path)
+                .is_none_or(|count| *count == 1)
+            && parts.deployed.iter().all(|part| is_free(part.input));
+        Job {
+            home: (!stays).then_some(by.input),
+            folder,
+            parts,
+            root,
+        }
+    }
+
+    /// Deploys the folders of these objects. Returns the objects in those folders.
+    fn deploy_round(
+        &mut self,
+        mut deployers: Vec<Arc<Object>>,
+        repository: &Repository<'_>,
+        ranks: &mut Ranks,
+        loaded: &mut [Loaded],
+    ) -> Vec<Arc<Object>> {
+        deployers.retain(|object| {
+            let mut identity = object.identity.clone();
+            // An application that deploys itself gives itself a namespace.
+            identity
+                .namespace
+                .take_if(|_| identity.kind != "Kustomization");
+            self.seen.insert((object.input, identity))
+        });
+        let folders = deployers
+            .par_iter()
+            .flat_map_iter(|object| (self.folders_of)(object, repository));
+        let jobs: Vec<Job> = folders.map(|folder| self.job(folder, repository)).collect();
+
+        self.read_parts(&jobs, loaded);
+        let outcomes: Vec<Outcome> = jobs
+            .par_iter()
+            .with_max_len(1)
+            .map(|job| self.builder.run(job))
+            .collect();
+
+        let mut deployed = Vec::new();
+        for (job, outcome) in jobs.iter().zip(outcomes) {
+            let objects = self.record(job, outcome, repository, loaded);
+            if let Some(rank) = &job.folder.rank {
+                ranks.add(job.folder.changes.by.input, rank, &objects);
+            }
+            let is_of_flux = matches!(job.folder.files, Files::OfFlux { .. });
+            self.results.extend(
+                objects
+                    .iter()
+                    .map(|object| (Arc::clone(object), is_of_flux)),
+            );
+            deployed.extend(objects);
+        }
+        deployed
+    }
+
+    /// Reads the parts whose objects no input has, each once.
+    fn read_parts(&mut self, jobs: &[Job], loaded: &mut [Loaded]) {
+        let mut missing = BTreeMap::new();
+        for job in jobs.iter().filter(|job| !job.is_edited()) {
+            let parts = job
+                .parts
+                .deployed
+                .iter()
+                .filter(|part| self.builder.must_read(job, part));
+            missing.extend(parts.map(|part| (&part.path, (job, part))));
+        }
+        let read: Vec<_> = missing
+            .into_par_iter()
+            .map(|(_, (job, part))| (job, part, self.builder.read_part(job, part)))
+            .collect();
+
+        for (job, part, mut content) in read {
+            self.builder
+                .read
+                .insert(part.path.clone(), std::mem::take(&mut content.objects));
+            let home = &mut loaded[part.input.unwrap_or(job.folder.changes.by.input)];
+            if part.input.is_some() {
+                forget_failure(home);
+            }
+            home.unread.append(&mut content.unread);
+            home.append(content);
+        }
+    }
+
+    /// Notes what a job has taken, left out and failed at. Returns its objects.
+    fn record(
+        &mut self,
+        job: &Job,
+        outcome: Outcome,
+        repository: &Repository<'_>,
+        loaded: &mut [Loaded],
+    ) -> Vec<Arc<Object>> {
+        let Job { folder, parts, .. } = job;
+        let (by, name) = (&folder.changes.by, folder.changes.name());
+        self.left_out
+            .extend(parts.left_out.iter().map(|input| (*input, name.clone())));
+        self.not_entered
+            .extend(parts.not_entered.iter().map(|input| (*input, name.clone())));
+
+        let taken_before = self.taken.len();
+        self.taken.extend(parts.inputs());
+        if self.taken.len() == taken_before {
+            self.copies += outcome.objects.len();
+        }
+
+        let is_too_much = self.copies > MAX_COPIES && self.taken.len() == taken_before;
+        let failure = if is_too_much {
+            Some(
+                format!(
+                    "folders that are deployed several times have more than {MAX_COPIES} objects"
+                )
+                .into(),
+            )
+        } else if parts.deployed.is_empty() && !parts.has_others {
+            let text = format!(
+                "it deploys no file of its folder {}",
+                repository.shown(by, &folder.path)
+            );
+            Some(Reason::new(Cause::YieldsNothing, text))
+        } else {
+            outcome.failure
+        };
+        if let Some(failure) = failure {
+            self.failures.entry(declaration(by)).or_insert(failure);
+        }
+        if is_too_much {
+            return Vec::new();
+        }
+
+        let built = parts
+            .deployed
+            .iter()
+            .filter(|part| part.is_kustomization && outcome.is_whole);
+        for input in built.filter_map(|part| part.input) {
+            forget_failure(&mut loaded[input]);
+        }
+        loaded[by.input].append(outcome.read);
+        loaded[by.input].faults.extend(folder.changes.take_faults());
+        outcome.objects
+    }
+
+    /// Moves the deployed objects from their own inputs to those that get them. Returns them.
+    fn hand_over(&mut self, loaded: &mut [Loaded]) -> Vec<Arc<Object>> {
+        // The objects of releases that were rendered meanwhile stay.
+        for &input in &self.taken {
+            let own: HashSet<_> = self.builder.objects[input]
+                .iter()
+                .map(Arc::as_ptr)
+                .collect();
+            loaded[input]
+                .objects
+                .retain(|object| !own.contains(&Arc::as_ptr(object)));
+        }
+
+        // Of two that deploy the same folder to the same place, the last one counts. Applications can have other clusters.
+        let mut seen = HashSet::new();
+        let results = std::mem::take(&mut self.results).into_iter().rev();
+        let results = results.filter(|(object, is_of_flux)| {
+            let value = (!is_of_flux).then(|| object.value().to_string());
+            seen.insert((
+                object.input,
+                object.identity.clone(),
+                Arc::clone(&object.file),
+                object.fields.index(),
+                value,
+            ))
+        });
+
+        let mut objects: Vec<Arc<Object>> = results.map(|(object, _)| object).collect();
+        objects.reverse();
+        for object in &objects {
+            loaded[object.input].objects.push(Arc::clone(object));
+        }
+        objects
+    }
+
+    /// Skips the files that deployers leave out and no other one takes. A file that the user names is judged.
+    pub(super) fn skip_left_out(self, loaded: &mut [Loaded]) {
+        // Something that Quorate does not see may deploy a folder inside. Without a system of its own, it could only protect those above it.
+        let is_system = |object: &Arc<Object>| {
+            object.identity.kind == "StatefulSet"
+                || object.group().contains('.') && !object.group().ends_with(".k8s.io")
+        };
+        let folder = |input: usize| path_of(&self.inputs[input]).parent().map(Path::to_owned);
+        let with_systems = self
+            .not_entered
+            .keys()
+            .filter(|input| self.builder.objects[**input].iter().any(is_system));
+        let with_systems: HashSet<PathBuf> =
+            with_systems.filter_map(|input| folder(*input)).collect();
+
+        let has_budget = |input: usize| {
+            self.builder.objects[input]
+                .iter()
+                .any(|object| object.group() == "policy")
+        };
+        let not_entered = self.not_entered.iter().filter(|(input, _)| {
+            has_budget(**input)
+                && !folder(**input).is_some_and(|folder| with_systems.contains(&folder))
+        });
+        let not_entered = not_entered.map(|(input, name)| {
+            (*input, NoteKind::NotJudged, format!("not judged: the {name} does not deploy this file, because it lacks directory.recurse"))
+        });
+        let left_out = self.left_out.iter().map(|(input, name)| {
+            (
+                *input,
+                NoteKind::Skipped,
+                format!("skipped: the {name} does not deploy this file"),
+            )
+        });
+
+        for (position, kind, message) in left_out.chain(not_entered) {
+            let input = &self.inputs[position];
+            let deploys = loaded[position]
+                .objects
+                .iter()
+                .any(|object| object.deploys.get().is_some());
+            if input.folder.is_some() && !self.taken.contains(&position) && !deploys {
+                loaded[position] = Loaded::only_note(position, input, kind, &message);
             }
         }
-        (!own.is_empty()).then_some(Folder::Inputs(own))
+    }
+}
+
+/// Removes and returns the deployers that no other one deploys; of a circle, the first. Each comes with the inputs that it deploys.
+fn take_outermost(waiting: &mut Vec<(Arc<Object>, Vec<usize>)>) -> Vec<Arc<Object>> {
+    let mut deployed_by: HashMap<usize, Vec<Arc<Object>>> = HashMap::new();
+    for (deployer, inputs) in &*waiting {
+        for input in inputs {
+            deployed_by
+                .entry(*input)
+                .or_default()
+                .push(Arc::clone(deployer));
+        }
     }
 
-    fn objects(&self, folder: &Folder) -> Vec<Arc<Object>> {
-        match folder {
-            Folder::Inputs(inputs) => inputs
-                .iter()
-                .flat_map(|input| &self.objects[*input])
-                .cloned()
-                .collect(),
-            Folder::Built(path) => self.built.get(path).cloned().unwrap_or_default(),
-        }
+    let is_outermost = |(object, _): &mut (Arc<Object>, Vec<usize>)| {
+        let mut deployers = deployed_by.get(&object.input).into_iter().flatten();
+        deployers.all(|deployer| Arc::ptr_eq(deployer, object))
+    };
+    let outermost: Vec<_> = waiting
+        .extract_if(.., is_outermost)
+        .map(|(object, _)| object)
+        .collect();
+    if outermost.is_empty() {
+        vec![waiting.remove(0).0]
+    } else {
+        outermost
+    }
+}
+
+/// Removes the note that a kustomization cannot be built by itself, because it was built for its deployer.
+fn forget_failure(loaded: &mut Loaded) {
+    if !loaded.unread.is_empty() {
+        *loaded = Loaded {
+            objects: std::mem::take(&mut loaded.objects),
+            ..Loaded::default()
+        };
     }
 }

@@ -4,15 +4,20 @@
 
 mod argo;
 pub(crate) mod configured;
-mod directory;
 pub(crate) mod expand;
+mod fields;
 mod flux;
+mod folder_build;
 mod folders;
+mod glob;
 pub(crate) mod installation;
+mod k3s;
 mod origin;
+mod parts;
+mod placeholder;
 mod post_render;
-mod reason;
+mod ranks;
 mod release;
 mod repository;
+mod subcharts;
 pub(crate) mod values;
-mod variables;

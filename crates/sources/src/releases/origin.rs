@@ -11,9 +11,10 @@ use serde_json::Value;
 
 use crate::helm::charts::Charts;
 use crate::helm::contents::ChartContents;
+use crate::helm::dependencies;
 use crate::helm::template::{self, Templates};
 use crate::model::object::Object;
-use crate::model::paths::name_of;
+use crate::model::paths::{name_of, normal};
 use crate::model::place::Place;
 use crate::read::rendered::RenderedFrom;
 use crate::releases::release::{Chart, Release};
@@ -117,10 +118,10 @@ impl ReleaseFiles {
         }
     }
 
-    /// Returns the template that an object comes from, and puts the object into the namespace of the release. `None`: it belongs to
-    /// `helm test`.
+    /// Returns the template that an object comes from, and puts the object into the namespace of the release. `None`: it is
+    /// a hook that no installation runs.
     fn origin(&mut self, object: &mut Value, document: &str) -> Option<Template> {
-        if template::is_test(object) {
+        if template::is_never_installed(object) {
             return None;
         }
         let text = |key: &str| object.get(key).and_then(Value::as_str).unwrap_or_default();
@@ -129,6 +130,8 @@ impl ReleaseFiles {
             .namespaced;
         if let Some(metadata) = object.get_mut("metadata").and_then(Value::as_object_mut)
             && is_namespaced
+            // Post renderers get the output of Helm as it is.
+            && self.release.changes.is_none()
             && metadata
                 .get("namespace")
                 .is_none_or(|name| name.as_str().unwrap_or_default().is_empty())
@@ -153,8 +156,9 @@ impl ReleaseFiles {
             subchart = format!("{subchart}/{name}");
         }
         let local = self.folder.as_ref().and_then(|(folder, shown)| {
-            let name = name_of(&Path::new(shown).join(path));
-            Some((name, fs::read_to_string(folder.join(path)).ok()?))
+            let file = dependencies::template_file(folder, path);
+            let name = normal(&Path::new(shown).join(file.strip_prefix(folder).ok()?));
+            Some((name_of(&name), fs::read_to_string(file).ok()?))
         });
         let is_local = local.is_some();
         let (name, text) = local.unwrap_or_else(|| {
@@ -323,7 +327,7 @@ pub(super) fn contents(chart: &Chart, charts: &Charts) -> ChartContents {
     let read = || match chart {
         Chart::Folder(folder, _) => {
             let copy = tempfile::tempdir().ok()?;
-            let complete = template::complete(folder, copy.path(), charts).ok()?;
+            let complete = dependencies::complete(folder, copy.path(), charts).ok()?;
             Some(ChartContents::read(&complete))
         }
         Chart::Named(name) => Some(ChartContents::read(&charts.find(name)?.file)),

@@ -1,20 +1,24 @@
-//! The changes that Flux makes to objects before it applies them: namespaces, metadata, patches and variables.
+//! The changes that a deployer makes to objects before it applies them: namespaces, metadata, patches and variables.
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use cluster::resources::Resources;
 use serde_json::{Map, Value};
 
+use crate::kustomize::edit;
+use crate::kustomize::file::Kustomization;
 use crate::kustomize::origin::{follow, operation};
 use crate::kustomize::patch::patch;
-use crate::model::note::{Note, NoteKind};
+use crate::model::fault::Fault;
+use crate::model::json::{self, is_set, list, text};
 use crate::model::object::{Object, Origin};
 use crate::model::place::Place;
+use crate::model::reason::{Cause, Reason};
 use crate::read::stored::{as_stored, identity};
-use crate::releases::directory::Directory;
+use crate::releases::fields::spoken;
+use crate::releases::flux::variables::Variables;
 use crate::releases::values::Block;
-use crate::releases::variables::Variables;
 
 /// An object on its way through the patches.
 #[derive(Clone)]
@@ -26,7 +30,7 @@ struct Patched {
 
 /// The changes that one object, such as a `Kustomization` of Flux, makes to those that it deploys.
 pub(super) struct Changes {
-    by: Arc<Object>,
+    pub(super) by: Arc<Object>,
     /// The field with the namespace for all objects, and its value.
     namespace: Option<(String, String)>,
     /// Whether objects with a namespace keep it.
@@ -38,17 +42,18 @@ pub(super) struct Changes {
     /// The folder to which their paths are relative.
     folder: PathBuf,
     variables: Option<Variables>,
-    /// The files that it deploys.
-    pub(super) directory: Directory,
+    /// The faults that its variables have caused so far.
+    faults: Mutex<Vec<Fault>>,
 }
 
-/// The fields of a deployer that kustomize understands, too.
-const FIELDS: [&str; 5] = [
+/// The fields that Flux has in common with kustomize.
+const FIELDS: [&str; 6] = [
     "patches",
     "images",
     "namePrefix",
     "nameSuffix",
     "components",
+    "ignoreMissingComponents",
 ];
 
 impl Changes {
@@ -61,7 +66,7 @@ impl Changes {
             kustomize: Vec::new(),
             folder: folder.to_owned(),
             variables: None,
-            directory: Directory::default(),
+            faults: Mutex::default(),
         }
     }
 
@@ -87,30 +92,86 @@ impl Changes {
         }
     }
 
-    pub(super) fn with_directory(self, directory: Directory) -> Self {
-        Self { directory, ..self }
-    }
-
     pub(super) fn with_variables(self, variables: Option<Variables>) -> Self {
         Self { variables, ..self }
     }
 
-    /// Adds the patches and the like in a field of the deployer.
-    pub(super) fn with_kustomize(mut self, pointer: &str, value: &Value) -> Self {
-        let fields = FIELDS
+    /// Adds the patches and the like in a field of the deployer, as Flux names them.
+    pub(super) fn with_kustomize(self, pointer: &str, value: &Value) -> Self {
+        let mut fields: Value = FIELDS
             .iter()
-            .filter_map(|field| Some(((*field).to_owned(), value.get(field)?.clone())));
-        let fields: Map<String, Value> = fields.collect();
-        if !fields.is_empty() {
-            self.kustomize
-                .push((pointer.to_owned(), Value::Object(fields)));
+            .map(|key| (*key, value[key].clone()))
+            .collect();
+
+        // Older versions of Flux have these patches as objects, where kustomize has texts.
+        fields["patchesStrategicMerge"] = list(value, "/patchesStrategicMerge")
+            .iter()
+            .map(|patch| format!("{patch}\n"))
+            .collect();
+        let operations = |item: &Value| serde_json::json!({ "target": item["target"], "patch": item["patch"].to_string() });
+        fields["patchesJson6902"] = list(value, "/patchesJson6902")
+            .iter()
+            .map(operations)
+            .collect();
+        self.with_edits(pointer, fields)
+    }
+
+    /// Adds fields of a kustomization, which the field at `pointer` of the deployer stands for.
+    pub(super) fn with_edits(mut self, pointer: &str, mut fields: Value) -> Self {
+        if fields["ignoreMissingComponents"].take() == true
+            && let Some(components) = fields["components"].as_array_mut()
+        {
+            components.retain(|path| self.folder.join(path.as_str().unwrap_or_default()).exists());
+        }
+
+        if let Some(fields) = fields.as_object_mut() {
+            fields.retain(|_, value| is_set(value));
+        }
+        if is_set(&fields) {
+            self.kustomize.push((pointer.to_owned(), fields));
         }
         self
     }
 
-    /// Returns whether there are patches or the like.
+    /// Returns whether there are patches, labels or the like.
     pub(super) fn has_any(&self) -> bool {
+        !self.kustomize.is_empty() || is_set(&self.metadata)
+    }
+
+    /// Returns whether a kustomization in the folder must be built with these changes in it.
+    /// A namespace alone can be set afterwards, unless a later step of the build reads it.
+    pub(super) fn needs_build(&self) -> bool {
+        let reads_namespace = |own: Kustomization| {
+            ["replacements", "vars", "helmCharts", "transformers"]
+                .iter()
+                .any(|key| !own.list(key).is_empty())
+        };
         !self.kustomize.is_empty()
+            || self.forced_namespace().is_some()
+                && Kustomization::read(&self.folder).is_some_and(reads_namespace)
+    }
+
+    /// Returns the namespace that replaces that of all objects.
+    fn forced_namespace(&self) -> Option<&str> {
+        let (_, name) = self.namespace.as_ref().filter(|_| !self.keeps_namespaces)?;
+        Some(name)
+    }
+
+    /// Returns a kustomization with the fields of the deployer in it.
+    pub(super) fn written_into(&self, kustomization: &Value) -> Value {
+        let mut edited = kustomization.clone();
+        for (_, fields) in &self.kustomize {
+            edit::write(&mut edited, fields);
+        }
+        if let Some(namespace) = self.forced_namespace() {
+            edit::write(&mut edited, &serde_json::json!({ "namespace": namespace }));
+        }
+        edited
+    }
+
+    /// Returns the faults that the variables have caused since the last call.
+    pub(super) fn take_faults(&self) -> Vec<Fault> {
+        std::mem::take(&mut self.faults.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Returns the name of the deployer, such as `Application zk`.
@@ -119,49 +180,84 @@ impl Changes {
         format!("{} {}", by.kind, by.name.as_deref().unwrap_or_default())
     }
 
-    /// Returns a note about the deployer.
-    pub(super) fn note(&self, message: String) -> Note {
-        let object = Some(self.by.identity.clone());
-        Note {
-            kind: NoteKind::NotJudged,
-            place: self.by.place(""),
-            object,
-            message,
-        }
-    }
-
     /// Returns the objects as they are applied. They belong to the input `home`.
     ///
-    /// If kustomize fails, the objects lack its changes, and `notes` says so.
+    /// If kustomize fails, the objects lack its changes, and `failures` says so.
     pub(super) fn apply(
         self: &Arc<Self>,
         objects: &[Arc<Object>],
         home: usize,
-        notes: &mut Vec<String>,
+        failures: &mut Vec<Reason>,
     ) -> Vec<Arc<Object>> {
-        let written: Vec<Arc<Value>> = objects.iter().map(|object| object.value()).collect();
-        let in_namespace = objects
-            .iter()
-            .zip(&written)
-            .map(|(object, value)| self.place_in_namespace(object, value));
-        let in_namespace: Vec<Arc<Value>> = in_namespace.collect();
+        let written = self.written(objects);
+        let mut patched = unpatched(&written);
+        for (pointer, fields) in &self.kustomize {
+            match self.patch(&patched, fields) {
+                Ok(result) => patched = result,
+                Err(error) => {
+                    let text = format!(
+                        "its objects lack the changes in {}: {error}",
+                        spoken(pointer)
+                    );
+                    failures.push(Reason::new(Cause::KustomizeFails, text));
+                }
+            }
+        }
+        self.finish(objects, Some(&written), patched, home)
+    }
 
+    /// Does the same as [`Self::apply`] for the objects of a kustomization that had the fields of the deployer in it.
+    pub(super) fn apply_after_build(
+        self: &Arc<Self>,
+        objects: &[Arc<Object>],
+        home: usize,
+    ) -> Vec<Arc<Object>> {
+        self.finish(objects, None, unpatched(&self.written(objects)), home)
+    }
+
+    /// Returns the values of objects as the deployer reads them.
+    fn written(&self, objects: &[Arc<Object>]) -> Vec<Arc<Value>> {
+        // Flux knows the values of the variables, so their defaults may not count.
+        let value = |object: &Arc<Object>| {
+            let with_variables = object
+                .with_variables
+                .clone()
+                .filter(|_| self.variables.is_some());
+            with_variables.unwrap_or_else(|| object.value())
+        };
+        objects.iter().map(value).collect()
+    }
+
+    /// Gives patched objects their namespace, their metadata and their variables. `written` has their values before the patches, if these are known.
+    fn finish(
+        self: &Arc<Self>,
+        objects: &[Arc<Object>],
+        written: Option<&[Arc<Value>]>,
+        patched: Vec<Patched>,
+        home: usize,
+    ) -> Vec<Arc<Object>> {
         let mut applied = Vec::new();
         for Patched {
             position,
             value: patched,
-        } in self.apply_patches(&in_namespace, notes)
+        } in patched
         {
-            let value = self.fill_variables(&patched);
-            let (object, before) = match position {
-                Some(position) => (&objects[position], &in_namespace[position]),
-                // A component of the deployer adds the object.
-                None => (&self.by, &patched),
-            };
+            // Without a position, a component of the deployer adds the object.
+            let object = position.map_or(&self.by, |position| &objects[position]);
+            let before =
+                written.map(|written| position.map_or(&patched, |position| &written[position]));
 
-            let is_unchanged =
-                position.is_some_and(|position| Arc::ptr_eq(&written[position], &value));
-            if is_unchanged && object.input == home {
+            let placed = self.place_in_namespace(&patched);
+            let value = self.fill_variables(&placed);
+            let is_replaced = !Arc::ptr_eq(&placed, &value);
+            let is_patched = before.is_none_or(|before| !Arc::ptr_eq(before, &patched));
+            let has_defaults = self.variables.is_some() && object.with_variables.is_some();
+            if position.is_some()
+                && object.input == home
+                && !is_patched
+                && !has_defaults
+                && Arc::ptr_eq(&patched, &value)
+            {
                 applied.push(Arc::clone(object));
                 continue;
             }
@@ -172,38 +268,27 @@ impl Changes {
             let changed = Changed {
                 object: Arc::clone(object),
                 changes: Arc::clone(self),
-                is_edited: !Arc::ptr_eq(before, &value),
-                before: Arc::clone(before),
+                is_edited: is_patched || is_replaced,
+                before: before.cloned(),
                 patched,
             };
-            applied.push(Arc::new(Object {
+            let changed = Object {
                 input: home,
                 faults: position.map(|_| object.faults.clone()).unwrap_or_default(),
                 origin: Some(Box::new(changed)),
                 ..object.creates(identity, value)
-            }));
-        }
-        applied
-    }
+            };
 
-    /// Applies all patches and the like. For each field that kustomize refuses, it adds a note.
-    fn apply_patches(&self, values: &[Arc<Value>], notes: &mut Vec<String>) -> Vec<Patched> {
-        let unpatched = |(position, value)| Patched {
-            position: Some(position),
-            value,
-        };
-        let mut objects: Vec<Patched> = values.iter().cloned().enumerate().map(unpatched).collect();
-
-        for (pointer, fields) in &self.kustomize {
-            match self.patch(&objects, fields) {
-                Ok(patched) => objects = patched,
-                Err(reason) => {
-                    let field = pointer.trim_start_matches('/').replace('/', ".");
-                    notes.push(format!("judged without the changes in {field}: {reason}"));
+            if let Some(variables) = self.variables.as_ref().filter(|_| is_replaced) {
+                let mut faults = self.faults.lock().unwrap_or_else(PoisonError::into_inner);
+                for mut fault in variables.faults(&changed, &placed) {
+                    fault.place = object.place(&fault.path);
+                    faults.push(fault);
                 }
             }
+            applied.push(Arc::new(changed));
         }
-        objects
+        applied
     }
 
     /// Returns the value with its variables replaced.
@@ -216,13 +301,7 @@ impl Changes {
     }
 
     /// Returns the value of an object with the namespace and the metadata that all objects get.
-    fn place_in_namespace(&self, object: &Object, value: &Arc<Value>) -> Arc<Value> {
-        // Flux knows the values of the variables, so their defaults may not count.
-        let value = object
-            .with_variables
-            .as_ref()
-            .filter(|_| self.variables.is_some())
-            .unwrap_or(value);
+    fn place_in_namespace(&self, value: &Arc<Value>) -> Arc<Value> {
         let text = |key: &str| value.get(key).and_then(Value::as_str).unwrap_or_default();
         let is_namespaced = || {
             Resources::built_in()
@@ -230,11 +309,12 @@ impl Changes {
                 .namespaced
         };
         let namespace = self.namespace.as_ref().filter(|_| is_namespaced());
-        let is_set = |(_, name): &&(String, String)| match value.pointer("/metadata/namespace") {
+        let is_new = |(_, name): &&(String, String)| match json::text(value, "/metadata/namespace")
+        {
             Some(own) => !self.keeps_namespaces && own != name,
             None => true,
         };
-        let namespace = namespace.filter(is_set);
+        let namespace = namespace.filter(is_new);
         if namespace.is_none() && self.metadata.is_null() {
             return Arc::clone(value);
         }
@@ -306,7 +386,9 @@ impl Changes {
     }
 
     /// Returns the place in a patch that sets a field of the object `value`.
-    fn place_in_patch(&self, value: &Value, pointer: &str) -> Option<Place> {
+    ///
+    /// If it `must_be_equal`, only a patch with the same value as the object counts.
+    fn place_in_patch(&self, value: &Value, pointer: &str, must_be_equal: bool) -> Option<Place> {
         let mut best = None;
         for (above, fields) in &self.kustomize {
             for (index, patch) in fields
@@ -320,6 +402,9 @@ impl Changes {
                     continue;
                 };
                 if kind_of(patch).is_some_and(|kind| value["kind"] != kind.as_str()) {
+                    continue;
+                }
+                if must_be_equal && !sets_same(patch, value, pointer) {
                     continue;
                 }
                 let documents = manifest::parse("", text.as_bytes()).documents;
@@ -343,6 +428,60 @@ impl Changes {
             }
         }
         best.map(|(_, place)| place)
+    }
+
+    /// Returns the place in the deployer that sets a field of an object which was built with its fields.
+    fn place_in_build(&self, value: &Value, pointer: &str) -> Option<Place> {
+        let count = self
+            .kustomize
+            .iter()
+            .filter(|_| pointer == "/spec/replicas")
+            .find_map(|(above, fields)| {
+                let index = list(fields, "/replicas").iter().position(|item| {
+                    is_named(item, value) && item["count"] == value["spec"]["replicas"]
+                })?;
+                Some(self.by.place(&format!("{above}/replicas/{index}")))
+            });
+        count.or_else(|| self.place_in_patch(value, pointer, true))
+    }
+}
+
+fn unpatched(values: &[Arc<Value>]) -> Vec<Patched> {
+    let unpatched = |(position, value)| Patched {
+        position: Some(position),
+        value,
+    };
+    values.iter().cloned().enumerate().map(unpatched).collect()
+}
+
+/// Returns whether the `name` in a target can be that of an object, which may have got a prefix since.
+fn is_named(target: &Value, object: &Value) -> bool {
+    let own = text(object, "/metadata/name").unwrap_or_default();
+    text(target, "/name")
+        .is_none_or(|name| own.contains(name) || name.contains(['*', '|', '[', '(']))
+}
+
+/// Returns whether an item of `patches` is for an object, and gives a field the value that the object has.
+fn sets_same(patch: &Value, object: &Value, pointer: &str) -> bool {
+    let content = text(patch, "/patch")
+        .and_then(json::parse)
+        .unwrap_or_default();
+    let own = object.pointer(pointer);
+    // Patches repeat these fields to name their object.
+    let is_identity = ["", "/apiVersion", "/kind", "/metadata/name"].contains(&pointer);
+    if own.is_none()
+        || is_identity
+        || !is_named(patch.get("target").unwrap_or(&content["metadata"]), object)
+    {
+        return false;
+    }
+
+    match content.as_array() {
+        Some(operations) => operations.iter().any(|operation| {
+            let below = text(operation, "/path").and_then(|path| pointer.strip_prefix(path));
+            below.and_then(|below| operation["value"].pointer(below)) == own
+        }),
+        None => Some(follow(object, &content, pointer).value) == own,
     }
 }
 
@@ -381,8 +520,8 @@ struct Changed {
     /// The object before.
     object: Arc<Object>,
     changes: Arc<Changes>,
-    /// The value before the patches.
-    before: Arc<Value>,
+    /// The value before the patches. `None` if they were a part of its build.
+    before: Option<Arc<Value>>,
     /// The value before the variables were replaced.
     patched: Arc<Value>,
     /// Whether patches or variables changed it.
@@ -404,10 +543,14 @@ impl Origin for Changed {
         if let (Some((field, _)), "/metadata/namespace") = (namespace, pointer) {
             return by.place(field);
         }
-        if Arc::ptr_eq(&self.before, &self.patched) {
+        let Some(before) = &self.before else {
+            let place = self.changes.place_in_build(&self.patched, pointer);
+            return place.unwrap_or_else(|| self.object.place(pointer));
+        };
+        if Arc::ptr_eq(before, &self.patched) {
             return self.object.place(pointer);
         }
-        let followed = follow(&self.patched, &self.before, pointer);
+        let followed = follow(&self.patched, before, pointer);
         let is_same = self
             .patched
             .pointer(pointer)
@@ -415,7 +558,7 @@ impl Origin for Changed {
         let patched = if is_same {
             None
         } else {
-            self.changes.place_in_patch(&self.patched, pointer)
+            self.changes.place_in_patch(&self.patched, pointer, false)
         };
         patched.unwrap_or_else(|| {
             self.object
@@ -429,5 +572,9 @@ impl Origin for Changed {
 
     fn document(&self) -> Option<usize> {
         self.object.document().filter(|_| !self.is_edited)
+    }
+
+    fn is_partial(&self) -> bool {
+        self.object.has_unknown_neighbours()
     }
 }

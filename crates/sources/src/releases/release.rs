@@ -4,9 +4,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use crate::helm::charts::ChartName;
+use crate::helm::template::HelmOptions;
 use crate::model::place::Place;
+use crate::model::reason::Reason;
+use crate::releases::argo::directory::Directory;
 use crate::releases::post_render::Changes;
-use crate::releases::reason::Reason;
 use crate::releases::values::Values;
 
 /// The most releases inside each other: applications can install applications.
@@ -20,6 +22,7 @@ pub(super) struct Release {
     pub(super) chart: Chart,
     /// Its values. Later ones replace earlier ones.
     pub(super) values: Vec<Values>,
+    pub(super) options: HelmOptions,
     /// The place of its declaration.
     pub(super) place: Place,
     /// The changes that the deployer makes to the objects of the chart.
@@ -39,10 +42,44 @@ pub(super) enum Chart {
 #[derive(Default)]
 pub(super) struct Deployed {
     pub(super) releases: Vec<Release>,
-    /// The folders of the repository, each with the changes to its objects.
-    pub(super) folders: Vec<(PathBuf, Arc<Changes>)>,
+    /// The releases of applications that have several sources.
+    pub(super) ranked: Vec<(Rank, Release)>,
+    pub(super) folders: Vec<Folder>,
     /// The reasons why parts of it are not judged.
     pub(super) failures: Vec<Reason>,
     /// Remarks for the report.
     pub(super) notes: Vec<String>,
+}
+
+impl Deployed {
+    /// Returns the number of its releases and folders.
+    pub(super) fn sources(&self) -> usize {
+        self.releases.len() + self.ranked.len() + self.folders.len()
+    }
+}
+
+/// A folder of the repository that Flux or Argo CD deploys.
+pub(super) struct Folder {
+    pub(super) path: PathBuf,
+    pub(super) changes: Arc<Changes>,
+    /// The files that count if it has no kustomization.
+    pub(super) files: Files,
+    pub(super) rank: Option<Rank>,
+}
+
+/// The way in which a deployer chooses the files of a folder.
+pub(super) enum Files {
+    OfFlux {
+        /// The rules in `spec.ignore` of the source.
+        ignore: String,
+    },
+    OfArgo(Directory),
+}
+
+/// The position of a source in an application that has several.
+#[derive(Clone)]
+pub(super) struct Rank {
+    /// The name and the destination of the application.
+    pub(super) application: String,
+    pub(super) position: usize,
 }

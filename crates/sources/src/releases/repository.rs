@@ -6,10 +6,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde_json::Value;
+use walkdir::WalkDir;
 
 use crate::model::input::{Content, Input};
+use crate::model::json::text;
 use crate::model::object::Object;
 use crate::model::paths::{absolute, relative};
+use crate::model::reason::{Cause, Reason};
+use crate::model::value::PLACEHOLDER;
 
 /// An object that releases can refer to.
 struct Referable {
@@ -27,11 +31,12 @@ pub(super) struct Repository<'a> {
 }
 
 /// The kinds of the objects that releases refer to.
-const KINDS: [&str; 7] = [
+const KINDS: [&str; 8] = [
     "Bucket",
     "ConfigMap",
     "GitRepository",
     "HelmChart",
+    "HelmChartConfig",
     "HelmRepository",
     "OCIRepository",
     "Secret",
@@ -43,6 +48,34 @@ pub(super) fn path_of(input: &Input) -> PathBuf {
         Content::File(path) | Content::Folder(_, path) => absolute(path),
         _ => absolute(Path::new(&input.name)),
     }
+}
+
+/// Returns the files and folders at most `depth` levels below a folder, relative to it and sorted. Hidden ones are left out.
+pub(super) fn paths_below(folder: &Path, depth: usize) -> impl Iterator<Item = String> {
+    let entries = WalkDir::new(folder)
+        .min_depth(1)
+        .max_depth(depth)
+        .sort_by_file_name()
+        .into_iter();
+    let entries =
+        entries.filter_entry(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
+    entries.flatten().filter_map(move |entry| {
+        let path = entry.path().strip_prefix(folder).ok()?.to_str()?;
+        Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
+    })
+}
+
+/// Returns the name of the repository at an address.
+fn name_in(address: &str) -> String {
+    let address = address
+        .trim()
+        .trim_end_matches('/')
+        .trim_end_matches(".git");
+    address
+        .rsplit(['/', ':'])
+        .next()
+        .unwrap_or_default()
+        .to_lowercase()
 }
 
 impl<'a> Repository<'a> {
@@ -102,6 +135,39 @@ impl<'a> Repository<'a> {
         found.max_by_key(|(object, _)| (object.input == from.input, near(object.input)))
     }
 
+    /// Returns the object that a reference in `from` names by `kind`, `name` and perhaps `namespace`.
+    pub(super) fn follow(
+        &self,
+        from: &Object,
+        reference: &Value,
+    ) -> Option<(&Arc<Object>, &Value)> {
+        let namespace = text(reference, "/namespace").or(from.identity.namespace.as_deref());
+        self.find(
+            from,
+            text(reference, "/kind")?,
+            text(reference, "/name")?,
+            namespace,
+        )
+    }
+
+    /// Returns a folder of the repository whose files the inputs have.
+    pub(super) fn checked_folder(&self, from: &Object, path: &str) -> Result<PathBuf, Reason> {
+        let Some(folder) = self.path(from, path) else {
+            return Err(Reason::new(
+                Cause::OtherRepository,
+                format!("its folder {path} is not in this repository"),
+            ));
+        };
+        if self.covers(&folder) {
+            return Ok(folder);
+        }
+        let shown = self.shown(from, &folder);
+        let text = format!(
+            "its folder is not among the checked paths; to check it, run `quorate check {shown}`"
+        );
+        Err(Reason::new(Cause::MissingFile, text))
+    }
+
     /// Returns an existing file or folder of the repository with the object `from`. `path` is relative to the folder of the repository.
     pub(super) fn path(&self, from: &Object, path: &str) -> Option<PathBuf> {
         let input = &self.inputs[from.input];
@@ -140,33 +206,40 @@ impl<'a> Repository<'a> {
 
     /// Returns whether an address can be that of the repository with the object `from`. A fork has another owner, but mostly the same name.
     pub(super) fn is_own(&self, from: &Object, address: &str) -> bool {
+        let remotes = self.remotes(from);
+        remotes.is_empty()
+            || address.is_empty()
+            || address.contains(['$', '{'])
+            || address.contains(PLACEHOLDER)
+            || remotes.contains(&name_in(address))
+    }
+
+    /// Returns whether the path of an address has the name of the repository with the object `from`, or that of its folder.
+    pub(super) fn is_named_in(&self, from: &Object, address: &str) -> bool {
+        let mut names = self.remotes(from);
+        names.extend(
+            self.path(from, "")
+                .and_then(|root| Some(name_in(root.file_name()?.to_str()?))),
+        );
+        address
+            .split('/')
+            .skip(3)
+            .any(|part| names.contains(&part.to_lowercase()))
+    }
+
+    /// Returns the names of the remotes of the repository with the object `from`.
+    fn remotes(&self, from: &Object) -> Vec<String> {
         let config = self
             .path(from, "")
             .and_then(|root| fs::read_to_string(root.join(".git/config")).ok());
-        let config = config.unwrap_or_default();
-        let name = |address: &str| {
-            let address = address
-                .trim()
-                .trim_end_matches('/')
-                .trim_end_matches(".git")
-                .to_lowercase();
-            address
-                .rsplit(['/', ':'])
-                .next()
-                .unwrap_or_default()
-                .to_owned()
-        };
-        let remotes = config.lines().filter_map(|line| {
+        let lines = config.iter().flat_map(|config| config.lines());
+        let addresses = lines.filter_map(|line| {
             line.trim()
                 .strip_prefix("url")?
                 .trim_start()
                 .strip_prefix('=')
         });
-        let remotes: Vec<String> = remotes.map(name).collect();
-        remotes.is_empty()
-            || address.is_empty()
-            || address.contains(['$', '{'])
-            || remotes.contains(&name(address))
+        addresses.map(name_in).collect()
     }
 
     /// Returns a file beside another one, such as a file with values in the folder of a chart.
@@ -197,7 +270,7 @@ impl<'a> Repository<'a> {
     }
 
     /// Returns whether the inputs have what lies in a folder.
-    pub(super) fn covers(&self, folder: &Path) -> bool {
+    fn covers(&self, folder: &Path) -> bool {
         let is_inside = self
             .paths
             .range(folder.to_owned()..)

@@ -1,5 +1,8 @@
 //! The values of a release, with the place of each.
 
+use std::collections::HashMap;
+use std::fs;
+use std::path::Path;
 use std::sync::Arc;
 
 use manifest::{Document, Location};
@@ -7,7 +10,9 @@ use serde_json::{Map, Value};
 
 use crate::model::object::Object;
 use crate::model::place::Place;
-use crate::releases::reason::Reason;
+use crate::model::reason::{Cause, Reason};
+use crate::releases::glob;
+use crate::releases::repository::Repository;
 
 /// Values from one place.
 #[derive(Clone)]
@@ -38,10 +43,37 @@ pub enum Holder {
 pub(super) enum Given {
     /// As a file with this text.
     File(Vec<u8>),
-    /// As a file of the packed chart.
-    Packed(String),
+    /// As files of the packed chart.
+    Packed(PackedFiles),
     /// As one argument.
     Argument(String),
+}
+
+/// Files of values in a packed chart.
+#[derive(Clone)]
+pub(super) struct PackedFiles {
+    /// The path of one file, or a glob.
+    pattern: String,
+    is_optional: bool,
+}
+
+impl PackedFiles {
+    /// Returns the texts of these files among all files of the chart, in the order of their paths.
+    pub(super) fn texts<'a>(
+        &self,
+        files: &'a HashMap<String, String>,
+    ) -> Result<Vec<&'a String>, Reason> {
+        let mut found: Vec<_> = files
+            .iter()
+            .filter(|(path, _)| glob::matches_path(&self.pattern, path))
+            .collect();
+        found.sort();
+        if found.is_empty() && !self.is_optional {
+            let text = format!("its chart has no file {}", self.pattern);
+            return Err(Reason::new(Cause::MissingFile, text));
+        }
+        Ok(found.into_iter().map(|(_, text)| text).collect())
+    }
 }
 
 impl Values {
@@ -120,10 +152,32 @@ impl Values {
         })
     }
 
+    /// Reads the values in a file of the repository, for a deployer.
+    pub(super) fn read(
+        deployer: &Object,
+        file: &Path,
+        repository: &Repository<'_>,
+    ) -> Result<Self, Reason> {
+        let name = repository.shown(deployer, file);
+        let text = fs::read(file).map_err(|_| {
+            Reason::new(
+                Cause::MissingFile,
+                format!("its file {name} cannot be read"),
+            )
+        })?;
+        Self::file(deployer.input, &name, text)
+    }
+
     /// Returns the values in a file of the packed chart.
-    pub(super) fn packed(object: &Arc<Object>, name: &str) -> Self {
+    pub(super) fn packed(object: &Arc<Object>, name: &str, is_optional: bool) -> Self {
         let object = Arc::clone(object);
-        let given = Given::Packed(name.trim_start_matches("./").to_owned());
+        let given = Given::Packed(PackedFiles {
+            pattern: name
+                .trim_start_matches("./")
+                .trim_start_matches('/')
+                .to_owned(),
+            is_optional,
+        });
         Self {
             value: Value::Null,
             holder: Holder::Chart,
@@ -142,6 +196,21 @@ impl Values {
             holder: Holder::Single(Arc::clone(&object), pointer.clone()),
             given,
             place: Arc::new(move |_| object.place(&pointer)),
+        }
+    }
+
+    /// Returns one value that Helm gets by `--set` or a similar flag, which has its own rules for types and lists.
+    pub(super) fn set(
+        object: &Arc<Object>,
+        pointer: String,
+        flag: &str,
+        name: &str,
+        text: &str,
+    ) -> Self {
+        let typed = serde_json::from_str(text).ok().filter(|_| flag == "--set");
+        Self {
+            given: Given::Argument(format!("{flag}={name}={text}")),
+            ..Self::single(object, pointer, name, typed.unwrap_or_else(|| text.into()))
         }
     }
 
@@ -169,6 +238,32 @@ impl Values {
             place: Arc::new(move |inside| place(&format!("/{name}{inside}"))),
         })
     }
+}
+
+/// Returns the JSON Pointer and the text of an entry in a `ConfigMap` or `Secret`. `None` if there is none, or if it is encrypted.
+pub(super) fn entry(object: &Value, key: &str) -> Option<(String, String)> {
+    let mut fields = ["stringData", "data"].into_iter();
+    let (field, content) = fields.find_map(|field| Some((field, object[field][key].as_str()?)))?;
+    if content.starts_with("ENC[") {
+        return None;
+    }
+
+    let content = if object["kind"] == "Secret" && field == "data" {
+        // The parser of YAML knows base64.
+        let content = content.replace(char::is_whitespace, "");
+        let decoded = manifest::parse("", format!("text: !!binary '{content}'").as_bytes());
+        decoded.documents.first()?.value["text"]
+            .as_str()?
+            .to_owned()
+    } else {
+        content.to_owned()
+    };
+    Some((format!("/{field}/{}", workload::path::escape(key)), content))
+}
+
+/// Returns a text as `--set` needs it: a comma would begin the next value.
+pub(super) fn escape_commas(text: &str) -> String {
+    text.replace("\\,", ",").replace(',', "\\,")
 }
 
 /// A step to a value in a name such as `hosts[0].name`.

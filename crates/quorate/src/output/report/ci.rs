@@ -10,7 +10,7 @@ use workload::edit::one_line_yaml;
 
 use crate::model::diagnostic::{Diagnostic, identity};
 use crate::model::report::Report;
-use crate::output::report::text::{in_repository, object_of, uri};
+use crate::output::report::text::{in_repository, object_of};
 
 /// Writes workflow commands, which GitHub Actions shows as annotations at the lines:
 /// <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands>.
@@ -66,7 +66,12 @@ pub fn gitlab(report: &Report, out: &mut impl Write) -> io::Result<()> {
         let line = place
             .and_then(|place| place.location)
             .map_or(1, |location| location.line);
-        let path = place.map(|place| uri(&place.file)).unwrap_or_default();
+        let path = place
+            .map(|place| in_repository(&place.file))
+            .unwrap_or_default();
+        let path = path
+            .trim_start_matches("./")
+            .replace(std::path::MAIN_SEPARATOR, "/");
         json!({
             "check_name": check,
             "description": description,

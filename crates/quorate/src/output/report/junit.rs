@@ -1,10 +1,12 @@
 //! The report as `JUnit` XML, which most CI systems show as tests.
 
+use std::collections::HashMap;
 use std::io::{self, Write};
 
 use policy::Level;
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
+use crate::model::diagnostic::Diagnostic;
 use crate::model::report::Report;
 use crate::output::report::text::{object_of, place, safe};
 
@@ -14,6 +16,7 @@ use crate::output::report::text::{object_of, place, safe};
 /// Those of `out`.
 pub fn write(report: &Report, fail_on: Level, out: &mut impl Write) -> io::Result<()> {
     let mut suite = TestSuite::new("quorate");
+    let mut counts = HashMap::new();
     for diagnostic in &report.diagnostics {
         let mut status = if diagnostic.level >= fail_on {
             TestCaseStatus::non_success(NonSuccessKind::Failure)
@@ -31,12 +34,15 @@ pub fn write(report: &Report, fail_on: Level, out: &mut impl Write) -> io::Resul
             .set_message(safe(&diagnostic.message))
             .set_type(diagnostic.level.as_str())
             .set_description(safe(&text));
-        let name = safe(&format!(
-            "{}: {}/{}",
-            object_of(diagnostic),
-            diagnostic.policy,
-            diagnostic.code
-        ));
+        let mut name = name(diagnostic);
+        // GitLab shows only the first of the tests with one class and name.
+        let count = counts
+            .entry((&diagnostic.place.file, name.clone()))
+            .or_insert(0);
+        *count += 1;
+        if *count > 1 {
+            name = format!("{name} #{count}");
+        }
         let mut case = TestCase::new(name, status);
         case.set_classname(&*diagnostic.place.file);
         suite.add_test_case(case);
@@ -57,4 +63,27 @@ pub fn write(report: &Report, fail_on: Level, out: &mut impl Write) -> io::Resul
     let mut tests = quick_junit::Report::new("quorate");
     tests.add_test_suite(suite);
     tests.serialize(out).map_err(io::Error::other)
+}
+
+/// Returns the name of the test for a finding: its object, its code, and the part that it is about.
+fn name(diagnostic: &Diagnostic) -> String {
+    let Diagnostic {
+        policy,
+        code,
+        subject,
+        ..
+    } = diagnostic;
+    let name = format!("{}: {policy}/{code}", object_of(diagnostic));
+    let parts = [
+        diagnostic.object.namespace.as_deref().unwrap_or_default(),
+        subject,
+    ];
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+
+    let name = if parts.is_empty() {
+        name
+    } else {
+        format!("{name} ({})", parts.join(", "))
+    };
+    safe(&name).to_string()
 }

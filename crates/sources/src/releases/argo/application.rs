@@ -1,0 +1,295 @@
+//! Reads an `Application` of Argo CD.
+//!
+//! Source: `GenerateManifests` in `reposerver/repository/repository.go` of Argo CD.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::helm::charts::ChartName;
+use crate::helm::template;
+use crate::kustomize::file::is_kustomization;
+use crate::model::json::{self, is_set, list, text};
+use crate::model::object::Object;
+use crate::model::reason::{Cause, Reason};
+use crate::releases::argo::directory::{Choice, Directory};
+use crate::releases::argo::source::{Application, Source};
+use crate::releases::argo::{helm, kustomize};
+use crate::releases::fields::{Fields, spoken};
+use crate::releases::placeholder;
+use crate::releases::post_render::Changes;
+use crate::releases::release::{Chart, Deployed, Files, Folder, Rank};
+use crate::releases::repository::{Repository, paths_below};
+
+const SPEC: Fields = Fields {
+    read: &["destination", "source", "sources"],
+    without_effect: &[
+        "ignoreDifferences",
+        "info",
+        "project",
+        "revisionHistoryLimit",
+        "syncPolicy",
+    ],
+};
+
+const SOURCE: Fields = Fields {
+    read: &[
+        "chart",
+        "directory",
+        "helm",
+        "kustomize",
+        "path",
+        "ref",
+        "repoURL",
+        "targetRevision",
+    ],
+    without_effect: &["name", "tagPrefix"],
+};
+
+/// Reads an `Application`.
+pub(crate) fn read(
+    object: &Arc<Object>,
+    value: &Value,
+    repository: &Repository<'_>,
+) -> Result<Deployed, Reason> {
+    let mut deployed = Deployed::default();
+    add(
+        Application {
+            object,
+            value,
+            pointer: "",
+            repository,
+        },
+        &mut deployed,
+    );
+    Ok(deployed)
+}
+
+/// Adds the releases and folders of an application, and a failure for each source that cannot be judged.
+pub(super) fn add(application: Application<'_>, deployed: &mut Deployed) {
+    let (spec, above) = (&application.value["spec"], application.pointer);
+    if let Err(reason) = SPEC.check(spec, &spoken(&format!("{above}/spec"))) {
+        return deployed.failures.push(reason);
+    }
+
+    let several = list(spec, "/sources").iter().enumerate();
+    let mut sources: Vec<_> = several
+        .map(|(index, source)| (source, format!("{above}/spec/sources/{index}")))
+        .collect();
+    if sources.is_empty() {
+        sources.push((&spec["source"], format!("{above}/spec/source")));
+    }
+    // A source with only `ref` lends its files to the others.
+    sources.retain(|(source, _)| {
+        text(source, "/path").or(text(source, "/chart")).is_some() || text(source, "/ref").is_none()
+    });
+    if !sources.iter().any(|(source, _)| is_set(source)) {
+        return deployed
+            .failures
+            .push(Reason::new(Cause::YieldsNothing, "it has no source"));
+    }
+
+    let has_several = sources.len() > 1;
+    for (position, (value, pointer)) in sources.into_iter().enumerate() {
+        let rank = has_several.then(|| Rank {
+            application: format!("{} {}", application.name(), spec["destination"]),
+            position,
+        });
+        let source = Source {
+            application,
+            value: value.clone(),
+            pointer,
+        };
+        if let Err(reason) = add_source(source, rank, deployed) {
+            deployed.failures.push(reason);
+        }
+    }
+}
+
+fn add_source(
+    mut source: Source<'_>,
+    rank: Option<Rank>,
+    deployed: &mut Deployed,
+) -> Result<(), Reason> {
+    let Application {
+        object, repository, ..
+    } = source.application;
+    let chart = match packed_chart(&source.value)? {
+        Some(chart) => Chart::Named(chart),
+        None => {
+            let folder = folder(&source)?;
+            override_by_files(&mut source, &folder);
+            let has_other_tool = ["kustomize", "directory"]
+                .iter()
+                .any(|key| is_set(&source.value[key]));
+            let has_chart = folder.join(template::FILE).is_file();
+            if !has_chart
+                || has_other_tool
+                || is_kustomization(&folder) && source.value["helm"].is_null()
+            {
+                check(&source)?;
+                return add_folder(&source, folder, rank, deployed);
+            }
+            let shown = repository.shown(object, &folder);
+            Chart::Folder(folder, shown)
+        }
+    };
+
+    check(&source)?;
+    let release = helm::release(&source, chart)?;
+    match rank {
+        Some(rank) => deployed.ranked.push((rank, release)),
+        None => deployed.releases.push(release),
+    }
+    Ok(())
+}
+
+/// Checks that Quorate knows all fields of a source.
+fn check(source: &Source<'_>) -> Result<(), Reason> {
+    // Even an empty mapping selects a plugin.
+    if source.value["plugin"].is_object() {
+        let command = format!("argocd app manifests {}", source.application.name());
+        let text = format!("a plugin renders it ({})", source.field("plugin"));
+        return Err(Reason::new(Cause::UnknownField, text).with_command(&command));
+    }
+    SOURCE.check(&source.value, &spoken(&source.pointer))
+}
+
+/// Returns the chart of a source that is in a chart repository or a registry.
+fn packed_chart(source: &Value) -> Result<Option<ChartName>, Reason> {
+    let address = text(source, "/repoURL").unwrap_or_default();
+    let version = source
+        .get("targetRevision")
+        .filter(|version| is_set(version));
+    let version = version.map(json::plain).unwrap_or_default();
+    let path = text(source, "/path").unwrap_or(".");
+
+    let chart = match text(source, "/chart") {
+        Some(name) if address.contains("://") || address.is_empty() => {
+            ChartName::in_repository(address, name, &version)
+        }
+        // Argo CD leaves out the scheme of a registry.
+        Some(name) => ChartName::in_repository(&format!("oci://{address}"), name, &version),
+        None if address.starts_with("oci://") && matches!(path, "." | "./") => {
+            ChartName::in_registry(address, &version)
+        }
+        None => return Ok(None),
+    };
+    if placeholder::is_in(&chart.to_string()) {
+        return Err(Reason::new(
+            Cause::Generator,
+            format!("its chart {chart} is not known"),
+        ));
+    }
+    Ok(Some(chart))
+}
+
+/// Returns the folder of a source in this repository.
+fn folder(source: &Source<'_>) -> Result<PathBuf, Reason> {
+    let Application {
+        object, repository, ..
+    } = source.application;
+    let address = text(&source.value, "/repoURL").unwrap_or_default();
+    let path = text(&source.value, "/path").unwrap_or(".");
+    if placeholder::is_in(path) {
+        return Err(Reason::new(
+            Cause::Generator,
+            format!("its folder {path} is not known"),
+        ));
+    }
+
+    let is_own = if address.starts_with("oci://") {
+        repository.is_named_in(object, address)
+    } else {
+        repository.is_own(object, address)
+    };
+    repository
+        .path(object, path)
+        .filter(|_| is_own)
+        .ok_or_else(|| {
+            let text = format!("its folder {path} is not in this repository, but in {address}");
+            Reason::new(Cause::OtherRepository, text)
+        })
+}
+
+/// Applies the files in the folder of a source that override its fields.
+fn override_by_files(source: &mut Source<'_>, folder: &Path) {
+    let Application {
+        object, repository, ..
+    } = source.application;
+    let own = format!(".argocd-source-{}.yaml", source.application.name());
+    for name in [".argocd-source.yaml", &own] {
+        let patch = repository
+            .beside(object, folder, name)
+            .map(|file| json::read(&file));
+        if let Some(patch) = patch.filter(Value::is_object) {
+            json_patch::merge(&mut source.value, &patch);
+        }
+    }
+}
+
+/// Adds a source with a kustomization or plain manifests.
+fn add_folder(
+    source: &Source<'_>,
+    path: PathBuf,
+    rank: Option<Rank>,
+    deployed: &mut Deployed,
+) -> Result<(), Reason> {
+    let application = source.application;
+    let given = text(&source.value, "/path").unwrap_or(".");
+    application
+        .repository
+        .checked_folder(application.object, given)?;
+
+    let namespace = format!("{}/spec/destination/namespace", application.pointer);
+    let mut changes = Changes::new(application.object, &path)
+        .with_namespace(&namespace, application.namespace())
+        .keeping_namespaces();
+    let directory = Directory::new(&source.value["directory"], &source.field("directory"))?;
+
+    if is_kustomization(&path) {
+        kustomize::check_load_restrictions(application, &path)?;
+        changes = changes.with_edits(
+            &format!("{}/kustomize", source.pointer),
+            kustomize::edits(source)?,
+        );
+    } else if let Some(tool) = ["helm", "kustomize"]
+        .iter()
+        .find(|tool| is_set(&source.value[tool]))
+    {
+        let text = format!(
+            "it has {}, but its folder {given} has only plain files",
+            source.field(tool)
+        );
+        deployed
+            .failures
+            .push(Reason::new(Cause::MissingFile, text));
+    } else {
+        let mut files = paths_below(
+            &path,
+            if directory.is_recursive {
+                usize::MAX
+            } else {
+                1
+            },
+        );
+        let is_jsonnet = |file: &Path| file.extension().is_some_and(|ending| ending == "jsonnet");
+        if let Some(file) = files.find(|file| {
+            is_jsonnet(file.as_ref()) && directory.choice(file.as_ref()) == Choice::Deployed
+        }) {
+            let reason = Reason::new(Cause::Template, format!("Quorate does not evaluate {file}"));
+            deployed
+                .failures
+                .push(reason.with_command(&format!("argocd app manifests {}", application.name())));
+        }
+    }
+
+    deployed.folders.push(Folder {
+        path,
+        changes: Arc::new(changes),
+        files: Files::OfArgo(directory),
+        rank,
+    });
+    Ok(())
+}

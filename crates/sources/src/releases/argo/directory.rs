@@ -1,0 +1,61 @@
+//! Chooses the files of a folder that an `Application` of Argo CD deploys.
+
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::model::json::text;
+use crate::model::reason::Reason;
+use crate::releases::fields::Fields;
+use crate::releases::glob;
+
+const FIELDS: Fields = Fields {
+    read: &["exclude", "include", "recurse"],
+    // A folder with files of Jsonnet is not judged.
+    without_effect: &["jsonnet"],
+};
+
+/// The field `directory` of a source. Without it, Argo CD deploys the files in the folder itself.
+///
+/// Source: `getPotentiallyValidManifests` in `reposerver/repository/repository.go`.
+pub(crate) struct Directory {
+    pub(super) is_recursive: bool,
+    include: Option<String>,
+    exclude: Option<String>,
+}
+
+/// The use of a file by an application.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Choice {
+    Deployed,
+    /// A pattern leaves it out.
+    LeftOut,
+    /// It lies in a folder inside, which another application may deploy.
+    Elsewhere,
+}
+
+impl Directory {
+    /// Reads the field. `path` names it in messages.
+    pub(super) fn new(field: &Value, path: &str) -> Result<Self, Reason> {
+        FIELDS.check(field, path)?;
+        Ok(Self {
+            is_recursive: field["recurse"] == true,
+            include: text(field, "/include").map(str::to_owned),
+            exclude: text(field, "/exclude").map(str::to_owned),
+        })
+    }
+
+    /// Returns what happens to a file. `path` is relative to the folder of the application.
+    pub(crate) fn choice(&self, path: &Path) -> Choice {
+        let names = Vec::from_iter(path.iter().map(|name| name.to_string_lossy()));
+        let matches = |pattern: &String| glob::matches(pattern, &names.join("/"));
+
+        if names.len() > 1 && !self.is_recursive {
+            Choice::Elsewhere
+        } else if self.exclude.iter().any(matches) || !self.include.iter().all(matches) {
+            Choice::LeftOut
+        } else {
+            Choice::Deployed
+        }
+    }
+}
