@@ -1,23 +1,75 @@
-//! CloudNativePG.
+//! CloudNativePG: `pkg/specs/pods.go`, `pkg/specs/poddisruptionbudget.go` and `internal/controller/cluster_create.go`.
+//!
+//! The operator has a budget for the primary and one for the replicas, by a label that pods get when they run. If there are
+//! replicas, the operator moves the primary away from a node that is drained. Then one budget for all pods has the same effect.
 
+use policy::{Fact, Statement};
 use serde_json::{Value, json};
 use workload::edit::Edit;
+use workload::selector::{Answer, Selector};
 use workload::{FieldError, Node, Path};
 
-use crate::codes::{BLOCKS_DRAINS, NO_ANTI_AFFINITY, ONLY_PREFERRED};
-use crate::created::{Created, Pods, budget, count, required_apart};
+use crate::advice::Advice;
+use crate::codes::{
+    BLOCKS_DRAINS, MISSING_BUDGET, NO_ANTI_AFFINITY, ONLY_PREFERRED, ZONE_MAJORITY,
+};
+use crate::copies;
+use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
+use crate::model::{Model, Operator, Summary};
 
-/// Returns what CloudNativePG creates from a `Cluster`: <https://github.com/cloudnative-pg/cloudnative-pg>,
-/// `pkg/specs/poddisruptionbudget.go` and `pkg/specs/pods.go`.
-///
-/// The operator has a budget for the primary and one for the replicas, by a label that pods get when they run. If there are
-/// replicas, the operator moves the primary away from a node that is drained. Then one budget for all pods has the same effect.
-pub(crate) fn cloud_native(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let name = cluster.text_at("metadata.name")?;
-    let instances = count(cluster, "spec.instances", 1)?;
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "the operator lets the replicas follow the primary",
+    ),
+    (
+        Fact::Readiness,
+        "the operator's probe waits until PostgreSQL accepts connections",
+    ),
+    (
+        Fact::Rejoins,
+        "the operator gives a new pod the claim of the old one",
+    ),
+    (Fact::Restarts, "the operator starts the instances again"),
+];
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "CloudNativePG",
+        repository: "https://github.com/cloudnative-pg/cloudnative-pg",
+        version: "a95a534db",
+    };
+    let summary = Summary {
+        members: "`spec.instances`",
+        budget: "one eviction at a time; no eviction if there is one instance",
+        apart: "preferred",
+        storage: "a claim",
+    };
+    let model = operator
+        .model(("postgresql.cnpg.io", "Cluster"), summary, create)
+        .reading(&[
+            "spec.affinity",
+            "spec.enablePDB",
+            "spec.inheritedMetadata.labels",
+            "spec.instances",
+            "spec.minSyncReplicas",
+            "spec.nodeMaintenanceWindow",
+            "spec.postgresql.synchronous",
+            "spec.schedulerName",
+            "spec.topologySpreadConstraints",
+        ])
+        .not_reading(
+            "spec.postgresql.syncReplicaElectionConstraint.enabled",
+            &[Fact::Tolerated],
+        );
+    vec![model]
+}
+
+/// Returns what the operator creates from a `Cluster`.
+fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let (name, spec) = (cluster.text_at("metadata.name")?, cluster.get("spec")?);
+    let instances = count(&spec, "instances", 1)?;
     let labels = json!({ "cnpg.io/cluster": name, "cnpg.io/podRole": "instance" });
-    let affinity = cluster.dig("spec.affinity")?;
-    let is_apart = affinity.boolean_at("enablePodAntiAffinity")? != Some(false);
     let pods = Pods {
         // There is no StatefulSet, and one of the cluster's name may belong to something else.
         name: format!("{name}-instances"),
@@ -29,66 +81,183 @@ pub(crate) fn cloud_native(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Creat
             "app.kubernetes.io/managed-by": "cloudnative-pg",
         }),
         container: json!({ "name": "postgres", "image": "postgresql" }),
-        // The default is a preference. Replicas do not vote, so it is enough.
-        defaults: if is_apart {
-            required_apart(&labels, "kubernetes.io/hostname")
-        } else {
-            json!({})
-        },
+        defaults: json!({}),
         fields: &[
-            ("spec.replicas", "spec.instances"),
+            ("spec.replicas", "instances"),
+            ("spec.template.metadata.labels", "inheritedMetadata.labels"),
+            (
+                "spec.template.spec.affinity.nodeAffinity",
+                "affinity.nodeAffinity",
+            ),
+            (
+                "spec.template.spec.affinity.podAffinity",
+                "affinity.additionalPodAffinity",
+            ),
             (
                 "spec.template.spec.affinity.podAntiAffinity",
-                "spec.affinity.additionalPodAntiAffinity",
+                "affinity.additionalPodAntiAffinity",
             ),
-            (
-                "spec.template.spec.topologySpreadConstraints",
-                "spec.topologySpreadConstraints",
-            ),
+            ("spec.template.spec.nodeSelector", "affinity.nodeSelector"),
+            ("spec.template.spec.schedulerName", "schedulerName"),
+            (SPREAD, "topologySpreadConstraints"),
         ],
     };
-    let enable = Edit::set(affinity.path().field("enablePodAntiAffinity"), true);
-    let text = "set spec.affinity.enablePodAntiAffinity to true";
-    let mut pods = pods
-        .create(cluster, cluster)?
-        .advise(&[NO_ANTI_AFFINITY], enable, text);
-    let kind = affinity.get("podAntiAffinityType")?;
-    if is_apart && kind.string()? != Some("required") {
-        let text = format!("set {} to required", kind.path());
-        pods = pods.advise(&[ONLY_PREFERRED], Edit::set(kind.path(), "required"), text);
-        pods.only_prefers = affinity
-            .value_at("additionalPodAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")
-            .is_none();
+    let mut pods = keep_apart(
+        pods.create(cluster, &spec)?,
+        &spec.get("affinity")?,
+        &labels,
+    )?
+    .shows_all(FACTS)
+    .keeps_data(spec.path().field("storage"))
+    .updates_in_turn("the operator restarts one instance at a time, and the primary last");
+    pods = standbys(pods, cluster, instances)?;
+
+    let hibernation = cluster
+        .dig("metadata.annotations")?
+        .entry("cnpg.io/hibernation")?;
+    if hibernation.string()? == Some("on") {
+        return Err(FieldError::new(
+            &hibernation,
+            "a cluster in hibernation has no pods",
+        ));
+    }
+    with_budget(pods, cluster, &labels, instances)
+}
+
+/// Adds the anti-affinity term of the operator. A required term stands for its preference, which is enough for instances that do not vote.
+fn keep_apart(
+    mut pods: Created,
+    affinity: &Node<'_>,
+    labels: &Value,
+) -> Result<Created, FieldError> {
+    let (switch, kind, key) = (
+        affinity.get("enablePodAntiAffinity")?,
+        affinity.get("podAntiAffinityType")?,
+        affinity.get("topologyKey")?,
+    );
+    let zones = format!(
+        "if the cluster has a zone for each instance, set {} to {ZONE}, and {} to required",
+        key.path(),
+        kind.path()
+    );
+    if switch.boolean()? == Some(false) {
+        let text = format!("set {} to true", switch.path());
+        return Ok(pods.advise(&[NO_ANTI_AFFINITY], Edit::set(switch.path(), true), text));
+    }
+    pods = pods.with_advice(Advice::new(&[ZONE_MAJORITY], key.path(), zones));
+    if kind.string()? == Some("required") {
+        pods.require_apart(
+            labels,
+            key.string()?.filter(|key| !key.is_empty()).unwrap_or(HOST),
+        );
+        return Ok(pods);
     }
 
-    let is_in_maintenance =
-        cluster.boolean_at("spec.nodeMaintenanceWindow.inProgress")? == Some(true);
-    let has_budget = cluster.boolean_at("spec.enablePDB")? != Some(false)
-        && !(instances == 1 && is_in_maintenance);
-    let disable = Edit::set(Path::fields("spec.enablePDB"), false);
-    Ok(if !has_budget {
-        vec![pods]
-    } else if instances == 1 {
-        let limit = json!({ "minAvailable": 1 });
-        let budget = budget(
-            cluster,
-            &format!("{name}-primary"),
-            &labels,
-            &limit,
-            (cluster, &[]),
-        )?;
-        let text = "set spec.enablePDB to false, and accept that a drain interrupts the database; or set spec.instances to 3";
-        vec![budget.advise(&[BLOCKS_DRAINS], disable, text), pods]
-    } else {
-        vec![
+    for term in affinity
+        .items_at("additionalPodAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")?
+    {
+        if Selector::read(&term.get("labelSelector")?)?.matches(&pods.labels()) == Answer::Yes {
+            return Ok(pods);
+        }
+    }
+    pods.require_apart(labels, HOST);
+    pods.only_prefers = true;
+    let text = format!("set {} to required", kind.path());
+    Ok(pods.advise(&[ONLY_PREFERRED], Edit::set(kind.path(), "required"), text))
+}
+
+/// States how many instances may be missing: all but the primary and the standbys that each write waits for.
+fn standbys(pods: Created, cluster: &Node<'_>, instances: i64) -> Result<Created, FieldError> {
+    let mut pods = pods.takes_over(instances, "the operator promotes a replica");
+
+    // The map itself names the copies that leave none to spare.
+    for own in copies::standbys(cluster, &[])? {
+        if let Some(tolerated @ 1..) = own.tolerated {
+            let statement = Statement::number(
+                Fact::Tolerated,
+                tolerated,
+                format!("the Cluster {}", own.reason),
+            );
+            pods = pods.state(statement.at(own.path));
+        }
+    }
+
+    let least = cluster.dig("spec.minSyncReplicas")?;
+    if let Some(needed @ 1..) = least.int32()?.map(i64::from) {
+        let reason = format!(
+            "each write waits for {needed} of {} standbys",
+            instances - 1
+        );
+        let statement = Statement::number(Fact::Tolerated, instances - 1 - needed, reason);
+        pods = pods.state(
+            statement
+                .improved_by(format!("set spec.instances to {}", needed + 2))
+                .at(least.path()),
+        );
+    }
+    Ok(pods)
+}
+
+/// Returns the pods with their budget, if the operator creates one.
+fn with_budget(
+    mut pods: Created,
+    cluster: &Node<'_>,
+    labels: &Value,
+    instances: i64,
+) -> Result<Vec<Created>, FieldError> {
+    let (name, switch) = (
+        cluster.text_at("metadata.name")?,
+        Path::fields("spec.enablePDB"),
+    );
+    let window = cluster.dig("spec.nodeMaintenanceWindow")?;
+    let reuses_claims = window.boolean_at("reusePVC")? != Some(false);
+    let is_lifted = reuses_claims && window.boolean_at("inProgress")? == Some(true);
+    if cluster.boolean_at("spec.enablePDB")? == Some(false) {
+        return Ok(vec![pods.advise(
+            &[MISSING_BUDGET],
+            Edit::remove(switch),
+            "remove spec.enablePDB, so that the operator creates its budgets",
+        )]);
+    }
+
+    if instances > 1 {
+        if is_lifted && instances > 2 {
+            let reason = "during the maintenance window, the replicas have no budget";
+            let fix = "drain one node at a time, and then set spec.nodeMaintenanceWindow.inProgress to false";
+            pods = pods.state(Statement::at_risk(Fact::Evicted, reason, fix).at(window.path()));
+        }
+        return Ok(vec![
             budget(
                 cluster,
                 name,
-                &labels,
+                labels,
                 &json!({ "maxUnavailable": 1 }),
                 (cluster, &[]),
             )?,
             pods,
-        ]
-    })
+        ]);
+    }
+    if is_lifted {
+        return Ok(vec![pods]);
+    }
+
+    let budget = budget(
+        cluster,
+        &format!("{name}-primary"),
+        labels,
+        &json!({ "minAvailable": 1 }),
+        (cluster, &[]),
+    )?;
+    let budget = if reuses_claims {
+        let text = "set spec.enablePDB to false, and accept that a drain interrupts the database; or set spec.instances to 3";
+        budget.advise(&[BLOCKS_DRAINS], Edit::set(switch, false), text)
+    } else {
+        let text = "set spec.instances to 3; keep the budget, because with reusePVC: false an eviction deletes the only copy of the data";
+        budget.advise(
+            &[BLOCKS_DRAINS],
+            Edit::set(Path::fields("spec.instances"), 3),
+            text,
+        )
+    };
+    Ok(vec![budget, pods])
 }

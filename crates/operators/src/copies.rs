@@ -123,7 +123,7 @@ fn stream(resource: &Node<'_>, others: &[&Value]) -> Result<Vec<Copies>, FieldEr
 }
 
 /// The setting of Kafka for the copies that a write with `acks=all` needs.
-const IN_SYNC: &str = "min.insync.replicas";
+pub(crate) const IN_SYNC: &str = "min.insync.replicas";
 
 /// Reads the replication factors that a `Kafka` of Strimzi sets for new and internal topics.
 fn kafka(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Copies>, FieldError> {
@@ -179,7 +179,7 @@ fn brokers(cluster: Option<&str>) -> Selector {
 }
 
 /// Returns a setting of Kafka, which can be a number or a text.
-fn number(field: &Node<'_>) -> Result<Option<i64>, FieldError> {
+pub(crate) fn number(field: &Node<'_>) -> Result<Option<i64>, FieldError> {
     let Some(text) = field.value().and_then(Value::as_str) else {
         return Ok(field.int32()?.map(i64::from));
     };
@@ -191,7 +191,7 @@ fn number(field: &Node<'_>) -> Result<Option<i64>, FieldError> {
 /// Reads the synchronous standbys of a `Cluster` of CloudNativePG.
 ///
 /// The operator refuses a number that the standbys cannot reach: `validateSynchronousReplicaConfiguration` in its webhook.
-fn standbys(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Copies>, FieldError> {
+pub(crate) fn standbys(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Copies>, FieldError> {
     let synchronous = cluster.dig("spec.postgresql.synchronous")?;
     let field = synchronous.get("number")?;
     let Some(needed) = field.int32()?.map(i64::from) else {

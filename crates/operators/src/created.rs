@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use workload::path::Segment;
 use workload::{FieldError, Node, Path};
 
-pub(crate) use crate::advice::Advice;
+use crate::advice::Advice;
 use crate::codes::{
     CANNOT_REJOIN, DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, EVEN_MEMBERS, LOSES_ONLY_COPY,
     TOO_FEW_MEMBERS,

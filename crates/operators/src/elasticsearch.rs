@@ -4,30 +4,86 @@
 //! It prefers different nodes. While the cluster is healthy, its budget allows one eviction, but never that of the only node with a
 //! role. With an Enterprise licence, there is a budget for each role, and each allows one eviction: `reconcile_with_roles.go`.
 
+use policy::{Fact, Statement};
 use serde_json::{Value, json};
-use workload::edit::Edit;
-use workload::{FieldError, Node, Path};
+use workload::edit::{Edit, instruction};
+use workload::{FieldError, Node};
 
+use crate::advice::Advice;
 use crate::codes::{BLOCKS_DRAINS, MISSING_BUDGET};
-use crate::created::{Advice, Created, Pods, budget, count, preferred_apart};
+use crate::created::{Created, Pods, ZONE, budget, count, preferred_apart};
+use crate::model::{Model, Operator, Summary};
+use crate::pod::{list, named};
 
-/// The nodes of a node set without a count. An `ElasticsearchAutoscaler` chooses their number, so it is not a fault of the manifest.
+/// Stands for the unknown number of nodes in a node set without a count.
 const AUTOSCALED: i64 = 3;
 
 const CLUSTER: &str = "elasticsearch.k8s.elastic.co/cluster-name";
+const DATA: &str = "elasticsearch-data";
+
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "the operator gives each node the addresses of the masters",
+    ),
+    (
+        Fact::Readiness,
+        "the operator allows an eviction only while the cluster is healthy",
+    ),
+    (
+        Fact::Rejoins,
+        "a new pod finds the masters, and joins again",
+    ),
+    (Fact::Restarts, "the operator starts all nodes at once"),
+];
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "Elastic Cloud on Kubernetes",
+        repository: "https://github.com/elastic/cloud-on-k8s",
+        version: "7b93383d8",
+    };
+    let summary = Summary {
+        members: "`spec.nodeSets[].count`",
+        budget: "one eviction at a time, but never the only node that has a given role",
+        apart: "preferred",
+        storage: "a claim",
+    };
+    let model = operator
+        .model(
+            ("elasticsearch.k8s.elastic.co", "Elasticsearch"),
+            summary,
+            create,
+        )
+        .reading(&[
+            "spec.nodeSets[].config",
+            "spec.nodeSets[].count",
+            "spec.nodeSets[].podTemplate",
+            "spec.nodeSets[].resources",
+            "spec.nodeSets[].volumeClaimTemplates",
+            "spec.nodeSets[].zoneAwareness",
+            "spec.podDisruptionBudget",
+            "spec.updateStrategy",
+        ]);
+    vec![model]
+}
 
 /// Returns what the operator creates from an `Elasticsearch`.
-pub(crate) fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let name = cluster.text_at("metadata.name")?;
     let node_sets = cluster.items_at("spec.nodeSets")?;
-    let labels = json!({ CLUSTER: name });
     let masters: Vec<_> = node_sets
         .iter()
         .filter(|set| has_role(set, "master"))
         .collect();
-    let mut total = 0;
+    let (mut voters, mut electable) = (0, 0);
     for set in &masters {
-        total += nodes(set)?;
+        voters += nodes(set)?;
+        electable += if has_role(set, "voting_only") {
+            0
+        } else {
+            nodes(set)?
+        };
     }
     let own_budget = cluster.dig("spec.podDisruptionBudget")?;
     let is_disabled = own_budget.object()?.is_some_and(serde_json::Map::is_empty);
@@ -38,51 +94,173 @@ pub(crate) fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, F
             cluster,
             &own_budget,
             &node_sets,
-            &labels,
+            &json!({ CLUSTER: name }),
         )?);
     }
     for set in &node_sets {
-        let full_name = format!("{name}-es-{}", set.text_at("name")?);
-        let is_master = has_role(set, "master");
-        let roles = if is_master { "master,data" } else { "data" };
-        let has_affinity = set.dig("podTemplate.spec.affinity")?.is_present();
-        let pods = Pods {
-            selector: json!({ CLUSTER: name, "elasticsearch.k8s.elastic.co/statefulset-name": full_name }),
-            name: full_name,
-            labels: common_labels(cluster, set)?,
-            container: json!({
-                "name": "elasticsearch",
-                "image": "elasticsearch",
-                "env": [{ "name": "node.roles", "value": roles }],
-            }),
-            defaults: if has_affinity {
-                json!({})
-            } else {
-                preferred_apart(&labels)
-            },
-            fields: &[("spec.replicas", "count"), ("spec.template", "podTemplate")],
-        };
-        let mut pods = pods.create(cluster, set)?;
-        pods.object["spec"]["replicas"] = nodes(set)?.into();
+        let (is_master, path) = (has_role(set, "master"), set.get("count")?.path());
+        let mut pods = data(
+            node_set(cluster, set)?,
+            set,
+            if is_master { voters } else { nodes(set)? },
+        )?;
+
         if is_master && masters.len() > 1 {
-            pods = pods.in_ensemble(
-                &format!("Elasticsearch {name}"),
-                set.get("count")?.path(),
-                total,
-                "node sets with the master role",
+            let peers =
+                json!({ CLUSTER: name, "elasticsearch.k8s.elastic.co/node-master": "true" });
+            let parts = "node sets with the master role";
+            pods = pods
+                .in_ensemble(&format!("Elasticsearch {name}"), path, voters, parts)
+                .with_peers(peers);
+        }
+        if is_master && electable < voters {
+            let fix = "remove the role voting_only from all masters but one";
+            pods = pods.with_electable(electable, set.get("config")?.path(), fix);
+        }
+        if !is_master && nodes(set)? > 1 {
+            let statement = Statement::number(
+                Fact::Tolerated,
+                1,
+                "other nodes take over the shards of one",
             );
+            pods = pods.state(statement.assuming("each index has a replica").at(path));
         }
         if is_disabled {
             let text = "remove spec.podDisruptionBudget, so that the operator creates one";
             pods = pods.advise(&[MISSING_BUDGET], Edit::remove(own_budget.path()), text);
         }
-        if let Some(path) = temporary_data(set)? {
-            let text = "remove this volume, so that the operator creates one that lasts";
-            pods = pods.lose_data(path, text, if is_master { total } else { nodes(set)? });
-        }
-        created.push(pods);
+        created.push(updates(pods, cluster, set)?);
+    }
+
+    for set in node_sets
+        .iter()
+        .filter(|set| set.value_at("count").is_none())
+    {
+        let (path, reason) = (
+            set.path(),
+            "without a count, a node set has no nodes, or as many as an autoscaler chooses",
+        );
+        let doubt = |it: Created| {
+            if it.is_set() && !it.is_described_by(path) {
+                it
+            } else {
+                it.doubt(&[Fact::Running], path, reason)
+            }
+        };
+        created = created.into_iter().map(doubt).collect();
     }
     Ok(created)
+}
+
+/// Returns the pods of a node set.
+fn node_set(cluster: &Node<'_>, set: &Node<'_>) -> Result<Created, FieldError> {
+    let name = cluster.text_at("metadata.name")?;
+    let full_name = format!("{name}-es-{}", set.text_at("name")?);
+    let selector =
+        json!({ CLUSTER: name, "elasticsearch.k8s.elastic.co/statefulset-name": full_name });
+    let roles = if has_role(set, "master") {
+        "master,data"
+    } else {
+        "data"
+    };
+    let has_affinity = set.dig("podTemplate.spec.affinity")?.is_present();
+    let pods = Pods {
+        selector: selector.clone(),
+        name: full_name,
+        labels: common_labels(cluster, set)?,
+        container: json!({
+            "name": "elasticsearch",
+            "image": "elasticsearch",
+            "env": [{ "name": "node.roles", "value": roles }],
+        }),
+        defaults: if has_affinity {
+            json!({})
+        } else {
+            preferred_apart(&json!({ CLUSTER: name }))
+        },
+        fields: &[("spec.replicas", "count"), ("spec.template", "podTemplate")],
+    };
+    let containers = set.dig("podTemplate.spec.containers")?;
+    let mut pods = pods
+        .create(cluster, set)?
+        .shows_all(FACTS)
+        .doubt_overrides(&containers, "elasticsearch")?;
+    pods.object["spec"]["replicas"] = nodes(set)?.into();
+
+    if let Some(container) = named(&containers, "elasticsearch")?
+        && let Some(variable) = named(&container.get("env")?, "ES_JAVA_OPTS")?
+    {
+        let options = variable.get("value")?;
+        let sized = if set.value_at("resources").is_some() {
+            set
+        } else {
+            &container
+        };
+        pods = pods.with_heap(options.string()?.unwrap_or_default(), &options, sized)?;
+    }
+    spread_over_zones(pods, &set.get("zoneAwareness")?, &selector)
+}
+
+/// Adds the constraint of `zoneAwareness`, or gives that of the user a selector: `zoneAwarenessSchedulingDirectives`.
+fn spread_over_zones(
+    mut pods: Created,
+    awareness: &Node<'_>,
+    selector: &Value,
+) -> Result<Created, FieldError> {
+    if awareness.is_absent() {
+        return Ok(pods);
+    }
+    let key = awareness.string_at("topologyKey")?.unwrap_or(ZONE);
+    let selector = json!({ "matchLabels": selector });
+
+    let mut has_constraint = false;
+    for constraint in pods
+        .constraints()
+        .filter(|it| it.get("topologyKey").is_some_and(|own| own == key))
+    {
+        constraint
+            .entry("labelSelector")
+            .or_insert_with(|| selector.clone());
+        has_constraint = true;
+    }
+    if !has_constraint {
+        let constraint = json!({ "maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector });
+        list(&mut pods.object["spec"]["template"]["spec"]["topologySpreadConstraints"])
+            .push(constraint);
+    }
+
+    let zones = awareness.get("zones")?;
+    Ok(match zones.strings()?.len() {
+        few @ (1 | 2) => {
+            let reason =
+                format!("zoneAwareness allows only {few} of the 3 zones that a majority needs");
+            pods.doubt(&[Fact::PerZone], zones.path(), reason)
+        }
+        _ => pods,
+    })
+}
+
+/// States how many nodes an update restarts at once. The operator never restarts two masters together.
+fn updates(pods: Created, cluster: &Node<'_>, set: &Node<'_>) -> Result<Created, FieldError> {
+    let limit = cluster.dig("spec.updateStrategy.changeBudget.maxUnavailable")?;
+    let at_once = match limit.int32()?.map_or(1, i64::from) {
+        ..0 => nodes(set)?,
+        limit => limit.min(nodes(set)?),
+    };
+    if at_once <= 1 || has_role(set, "master") {
+        return Ok(pods.updates_in_turn("the operator restarts one node at a time"));
+    }
+
+    let statement = Statement::number(
+        Fact::Updated,
+        at_once,
+        format!("an update can restart {at_once} nodes at once"),
+    );
+    Ok(pods.state(
+        statement
+            .improved_by(format!("set {} to 1", limit.path()))
+            .at(limit.path()),
+    ))
 }
 
 /// Returns the labels of the pods beside those of the cluster and the StatefulSet: `NewPodLabels` in `pkg/controller/elasticsearch/label`.
@@ -95,16 +273,19 @@ fn common_labels(cluster: &Node<'_>, set: &Node<'_>) -> Result<Value, FieldError
     for role in [
         "master",
         "data",
+        "data_cold",
+        "data_content",
+        "data_frozen",
+        "data_hot",
+        "data_warm",
         "ingest",
         "ml",
         "transform",
         "remote_cluster_client",
         "voting_only",
     ] {
-        // A node that is not told otherwise has every role but this one.
-        let has_role =
-            has_role(set, role) && (role != "voting_only" || set.dig("config")?.is_present());
-        labels[format!("elasticsearch.k8s.elastic.co/node-{role}")] = has_role.to_string().into();
+        labels[format!("elasticsearch.k8s.elastic.co/node-{role}")] =
+            has_role(set, role).to_string().into();
     }
     Ok(labels)
 }
@@ -136,7 +317,10 @@ fn disruption_budget(
         .into_iter()
         .filter(|_| total > 1)
     {
-        let sets: Vec<_> = node_sets.iter().filter(|set| has_role(set, role)).collect();
+        let sets: Vec<_> = node_sets
+            .iter()
+            .filter(|set| does_work(set, role))
+            .collect();
         if let [set] = sets[..]
             && nodes(set)? == 1
             && !edits
@@ -150,32 +334,47 @@ fn disruption_budget(
     let limit = json!({ "minAvailable": total - evictions });
     let mut budget = budget(cluster, &name, labels, &limit, (own, &[]))?;
     if let Some(first) = edits.first() {
-        let changes: Vec<_> = edits.iter().filter_map(instruction).collect();
+        let changes: Vec<_> = edits.iter().map(instruction).collect();
         let text = format!(
             "{}: without an Enterprise licence, the operator protects the only node with a role",
             changes.join(", and ")
         );
-        let (codes, path) = (&[BLOCKS_DRAINS], first.path());
-        budget.advice.push(Advice {
-            codes,
-            path,
-            is_in_parent: false,
-            text,
-            edits,
-            may_be_right: true,
-        });
+        let advice = Advice::new(&[BLOCKS_DRAINS], first.path(), text);
+        budget = budget.with_advice(advice.with_edits(edits).may_be_right());
     }
     Ok(budget)
 }
 
-/// Returns the volume by which the user replaces the one of the operator, if it is deleted with its pod.
-fn temporary_data(set: &Node<'_>) -> Result<Option<Path>, FieldError> {
-    for volume in set.items_at("podTemplate.spec.volumes")? {
-        if volume.text_at("name")? == "elasticsearch-data" && volume.get("emptyDir")?.is_present() {
-            return Ok(Some(volume.path()));
-        }
+/// States what becomes of the data. Each claim of the user, and each volume of the same name, replaces the claim of the operator.
+fn data(pods: Created, set: &Node<'_>, members: i64) -> Result<Created, FieldError> {
+    if let Some(folder) = setting(set, "path", "data") {
+        return Ok(pods.doubt(
+            &[Fact::Data],
+            folder.path(),
+            "the data is in another folder than the operator's",
+        ));
     }
-    Ok(None)
+
+    let claims = set.get("volumeClaimTemplates")?;
+    Ok(
+        match (
+            named(&claims, DATA)?,
+            named(&set.dig("podTemplate.spec.volumes")?, DATA)?,
+        ) {
+            (Some(claim), _) => pods.keeps_data(claim.path()),
+            (None, Some(volume)) => pods.data_in(
+                &volume,
+                "remove this volume, so that the operator creates one that lasts",
+                members,
+            ),
+            (None, None) if claims.items()?.is_empty() => pods.keeps_data(set.path()),
+            (None, None) => pods.doubt(
+                &[Fact::Data],
+                claims.path(),
+                format!("no claim has the name {DATA}"),
+            ),
+        },
+    )
 }
 
 /// Returns the number of nodes of a node set.
@@ -183,31 +382,40 @@ fn nodes(set: &Node<'_>) -> Result<i64, FieldError> {
     count(set, "count", AUTOSCALED)
 }
 
-fn instruction(edit: &Edit) -> Option<String> {
-    match edit {
-        Edit::Set { path, value } => Some(format!("set {path} to {value}")),
-        _ => None,
-    }
+/// Returns a setting of a node set. Elasticsearch reads `node.roles: []` and `node: { roles: [] }` alike.
+fn setting<'a>(set: &Node<'a>, group: &str, name: &str) -> Option<Node<'a>> {
+    let config = set.get("config").ok()?;
+    let flat = config
+        .entry(&format!("{group}.{name}"))
+        .ok()
+        .filter(Node::is_present);
+    flat.or_else(|| config.entry(group).ok()?.entry(name).ok())
+        .filter(Node::is_present)
 }
 
-/// Returns whether the nodes of a node set have the role. Without `node.roles`, they have every role that is not switched off.
+/// Returns whether the configuration gives the nodes the role: `IsConfiguredWithRole`. Without `node.roles`, they have every role
+/// that is not switched off, except for `voting_only`.
 fn has_role(set: &Node<'_>, role: &str) -> bool {
-    // Elasticsearch reads `node.roles: []` and `node: { roles: [] }` alike.
-    let setting = |name: &str| {
-        let config = set.get("config").ok()?;
-        let flat = config
-            .entry(&format!("node.{name}"))
-            .ok()
-            .filter(Node::is_present);
-        flat.or_else(|| config.get("node").ok()?.entry(name).ok())
-            .filter(Node::is_present)
-    };
-    match setting("roles").and_then(|roles| roles.strings().ok()) {
-        Some(roles) => roles
-            .iter()
-            .any(|found| *found == role || role == "data" && found.starts_with("data_")),
-        None => setting(role)
-            .and_then(|it| it.boolean().ok().flatten())
-            .unwrap_or(true),
+    if let Some(roles) = setting(set, "node", "roles").and_then(|roles| roles.strings().ok()) {
+        return roles.contains(&role);
     }
+    let switch = if role.starts_with("data_") {
+        "data"
+    } else {
+        role
+    };
+    let is_on = setting(set, "node", switch).and_then(|it| it.boolean().ok().flatten());
+    is_on.unwrap_or(role != "voting_only")
+}
+
+/// Returns whether the nodes do the work of a role. Nodes of each tier hold data.
+fn does_work(set: &Node<'_>, role: &str) -> bool {
+    let tiers = [
+        "data_cold",
+        "data_content",
+        "data_frozen",
+        "data_hot",
+        "data_warm",
+    ];
+    has_role(set, role) || role == "data" && tiers.iter().any(|tier| has_role(set, tier))
 }

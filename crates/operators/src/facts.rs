@@ -84,6 +84,24 @@ impl Created {
         self.state(Statement::shown(fact, reason).assuming(OPERATOR_RUNS))
     }
 
+    /// Does the same as [`Self::shows`] for several facts.
+    pub(crate) fn shows_all(self, facts: &[(Fact, &str)]) -> Self {
+        facts
+            .iter()
+            .fold(self, |set, (fact, reason)| set.shows(*fact, reason))
+    }
+
+    /// States that only `electable` members of the ensemble can lead it. `fix` lets more of them lead.
+    pub(crate) fn with_electable(self, electable: i64, path: Path, fix: &str) -> Self {
+        let noun = if electable == 1 { "member" } else { "members" };
+        let reason = format!("only {electable} {noun} can be elected");
+        self.state(
+            Statement::number(Fact::Tolerated, electable - 1, reason)
+                .improved_by(fix)
+                .at(path),
+        )
+    }
+
     /// States that the data outlives the pods, because of the field at `path`.
     pub(crate) fn keeps_data(self, path: Path) -> Self {
         let reason = "each member keeps its data in a volume of its own";

@@ -2,15 +2,20 @@
 //!
 //! A `Kafka` has one budget for the pods of all its node pools, unless a variable of the operator switches the budgets off. Strimzi keeps no pods apart.
 
+use policy::{Fact, ObjectRef, Statement};
 use serde_json::{Value, json};
 use workload::catalogue::ContainerFacts;
-use workload::edit::Edit;
+use workload::edit::{Edit, instruction};
 use workload::{FieldError, Node, Path};
 
+use crate::advice::Advice;
 use crate::codes::{
-    BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM, MISSING_BUDGET, OVERLAPPING_BUDGETS,
+    BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM, MISSING_BUDGET, NO_ANTI_AFFINITY,
+    ONLY_PREFERRED, OVERLAPPING_BUDGETS,
 };
-use crate::created::{Advice, Created, Pods, budget, count};
+use crate::copies::{IN_SYNC, number};
+use crate::created::{Created, HOST, Pods, REQUIRED_TERMS, SPREAD, budget, count};
+use crate::model::{Model, Operator, PLACEMENT, Summary};
 
 /// The label that names the `Kafka` of a node pool.
 const CLUSTER: &str = "strimzi.io/cluster";
@@ -31,33 +36,141 @@ pub(crate) fn creates_no_budgets(object: &Value) -> bool {
     values.any(|value| value.eq_ignore_ascii_case("false"))
 }
 
-/// Returns what Strimzi creates from a `KafkaNodePool`.
-pub(crate) fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let Some(cluster) = cluster_of(pool)? else {
-        return Ok(Vec::new());
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "Strimzi",
+        repository: "https://github.com/strimzi/strimzi-kafka-operator",
+        version: "8541da1e33",
     };
-    let (name, roles) = (
-        pool.text_at("metadata.name")?,
-        pool.strings_at("spec.roles")?,
-    );
-    let kafka = others
-        .iter()
-        .map(|other| Node::root(other))
-        .find(|other| is_kafka(other, cluster));
-    let pools = pools_of(cluster, others);
-    // A pool without a template has that of its Kafka.
-    let mut defaults = json!({});
-    if let Some(kafka) = kafka.filter(|_| {
-        pool.dig("spec.template.pod")
-            .is_ok_and(|template| template.is_absent())
-    }) {
-        let template = kafka.dig("spec.kafka.template.pod")?;
-        let field = |name| template.get(name).map(|field| field.value().cloned());
-        defaults = json!({
-            "affinity": field("affinity")?,
-            "topologySpreadConstraints": field("topologySpreadConstraints")?,
-        });
+    let summary = |members| Summary {
+        members,
+        budget: "one eviction at a time, for all node pools together",
+        apart: "**none**",
+        storage: "the `type` of `storage` decides",
+    };
+    let kafka = operator
+        .model(
+            ("kafka.strimzi.io", "Kafka"),
+            summary("`replicas` of `spec.zookeeper`, and without node pools of `spec.kafka`"),
+            cluster,
+        )
+        .reading(&[
+            "spec.kafka.config",
+            "spec.kafka.jvmOptions",
+            "spec.kafka.replicas",
+            "spec.kafka.resources",
+            "spec.kafka.storage",
+            "spec.kafka.template.pod",
+            "spec.kafka.template.podDisruptionBudget",
+            "spec.zookeeper.jvmOptions",
+            "spec.zookeeper.replicas",
+            "spec.zookeeper.resources",
+            "spec.zookeeper.storage",
+            "spec.zookeeper.template.pod",
+            "spec.zookeeper.template.podDisruptionBudget",
+        ]);
+    let pool = operator
+        .model(
+            ("kafka.strimzi.io", "KafkaNodePool"),
+            summary("`spec.replicas`"),
+            pool,
+        )
+        .reading(&[
+            "spec.jvmOptions",
+            "spec.replicas",
+            "spec.resources",
+            "spec.roles",
+            "spec.storage",
+            "spec.template.pod",
+        ]);
+    vec![kafka, pool]
+}
+
+/// The fields of the pods, below a node pool or a part of a `Kafka`.
+const POD: &[(&str, &str)] = &[
+    (
+        "spec.template.metadata.labels",
+        "template.pod.metadata.labels",
+    ),
+    ("spec.template.spec.affinity", "template.pod.affinity"),
+    (
+        "spec.template.spec.schedulerName",
+        "template.pod.schedulerName",
+    ),
+    (SPREAD, "template.pod.topologySpreadConstraints"),
+];
+
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "Strimzi lists the members in their configuration",
+    ),
+    (
+        Fact::Readiness,
+        "Strimzi's probe waits until the server has started",
+    ),
+    (
+        Fact::Rejoins,
+        "a new pod has the name and the identity of the old one",
+    ),
+    (Fact::Restarts, "Strimzi starts all pods at once"),
+];
+
+/// Returns the pods of `own`, which is the spec of a node pool or a part of a `Kafka`, with all that these have in common.
+fn servers(
+    pods: Pods<'_>,
+    resource: &Node<'_>,
+    own: &Node<'_>,
+    kafka: Option<&Node<'_>>,
+) -> Result<Created, FieldError> {
+    let mut pods = pods.create(resource, own)?.without_scale("StrimziPodSet");
+    pods.admits_members = true;
+
+    // A pool has each of these fields of its Kafka as a whole, unless it sets the field itself.
+    let inherited = |field| {
+        let kafka =
+            kafka.filter(|kafka| own.value_at(field).is_none() && kafka.value_at(field).is_some());
+        kafka.copied()
+    };
+    match inherited("template.pod") {
+        Some(kafka) => pods.inherit(&kafka, POD)?,
+        None => pods.copy(own, POD)?,
     }
+
+    let heap = inherited("jvmOptions")
+        .unwrap_or(*own)
+        .get("jvmOptions")?
+        .entry("-Xmx")?;
+    if let Some(size) = heap.string()? {
+        pods = pods.with_heap(
+            &format!("-Xmx{size}"),
+            &heap,
+            &inherited("resources").unwrap_or(*own),
+        )?;
+        if let Some(advice) = pods.advice.last_mut() {
+            advice.is_in_parent = inherited("jvmOptions").is_some();
+        }
+    }
+    Ok(pods
+        .shows_all(FACTS)
+        .updates_in_turn("Strimzi restarts one pod at a time"))
+}
+
+/// Returns what Strimzi creates from a `KafkaNodePool`.
+fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let Some(cluster) = cluster_of(pool)? else {
+        let label = pool.dig("metadata.labels")?.entry(CLUSTER)?;
+        return Err(FieldError::new(
+            &label,
+            "without it, the node pool belongs to no Kafka",
+        ));
+    };
+    let (name, spec) = (pool.text_at("metadata.name")?, pool.get("spec")?);
+    let (roles, pools) = (spec.strings_at("roles")?, pools_of(cluster, others));
+    let mut kafkas = others.iter().map(|other| Node::root(other));
+    let kafka = kafkas.find(|other| is_kafka(other, cluster));
+    let shared = kafka.map(|kafka| kafka.dig("spec.kafka")).transpose()?;
+
     let mut selector = labels(cluster, "kafka");
     selector["strimzi.io/pool-name"] = name.into();
     let mut common = common_labels(pool, cluster, "kafka");
@@ -69,101 +182,172 @@ pub(crate) fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, F
         selector,
         labels: common,
         container: server(&roles.join(",")),
-        defaults,
-        fields: &[
-            ("spec.replicas", "spec.replicas"),
-            (
-                "spec.template.metadata.labels",
-                "spec.template.pod.metadata.labels",
-            ),
-            ("spec.template.spec.affinity", "spec.template.pod.affinity"),
-            (
-                "spec.template.spec.topologySpreadConstraints",
-                "spec.template.pod.topologySpreadConstraints",
-            ),
-        ],
+        defaults: json!({}),
+        fields: &[("spec.replicas", "replicas")],
     };
-    let mut pods = pods.create(pool, pool)?.without_scale("StrimziPodSet");
-    pods.admits_members = true;
-    let is_voting = |pool: &&Node<'_>| {
-        pool.strings_at("spec.roles")
-            .is_ok_and(|roles| roles.contains(&"controller"))
+    let mut pods = servers(pods, pool, &spec, shared.as_ref())?;
+    if let Some(kafka) = kafka {
+        pods.parent = Some(ObjectRef {
+            api_version: kafka.text_at("apiVersion")?.to_owned(),
+            kind: "Kafka".to_owned(),
+            namespace: None,
+            name: Some(cluster.to_owned()),
+        });
+        pods = advise_kafka(pods, cluster, pools.len());
+    } else if spec.value_at("template.pod").is_none() {
+        let reason =
+            format!("the pods have the template of Kafka {cluster}, which is not in the input");
+        pods = pods.doubt(PLACEMENT, spec.path(), reason);
+    }
+
+    let with_role = |role| {
+        let has_role = |pool: &&Node<'_>| {
+            pool.strings_at("spec.roles")
+                .is_ok_and(|roles| roles.contains(&role))
+        };
+        pools
+            .iter()
+            .filter(has_role)
+            .map(replicas)
+            .collect::<Vec<_>>()
     };
-    let voting: Vec<_> = pools.iter().filter(is_voting).collect();
-    let is_controller = roles.contains(&"controller");
+    let (controllers, is_controller) = (with_role("controller"), roles.contains(&"controller"));
     let total = if is_controller {
-        voting.iter().map(|pool| replicas(pool)).sum()
+        controllers.iter().sum()
     } else {
         replicas(pool)
     };
-    if voting.len() > 1 && is_controller {
-        let path = pool.dig("spec.replicas")?.path();
-        pods = pods.in_ensemble(&format!("Kafka {cluster}"), path, total, "node pools");
+    let path = spec.get("replicas")?.path();
+    if controllers.len() > 1 && is_controller {
+        let peers = json!({ "strimzi.io/name": format!("{cluster}-kafka"), "strimzi.io/controller-role": "true" });
+        pods = pods
+            .in_ensemble(&format!("Kafka {cluster}"), path, total, "node pools")
+            .with_peers(peers);
     }
-    if let Some(path) = temporary_data(&pool.dig("spec.storage")?)? {
-        pods = pods.lose_data(path, LASTING, total);
+    if roles.contains(&"broker") {
+        pods = spare_brokers(
+            pods,
+            shared.as_ref(),
+            with_role("broker").iter().sum(),
+            path,
+            is_controller,
+        )?;
     }
+    pods = data(pods, &spec.get("storage")?, is_controller, total)?;
+
     // The budget belongs to a Kafka that is not here. Its default is sound.
     let nodes = pools.iter().map(replicas).sum();
-    pods = advise_budget(pods, others, nodes, pool.dig("spec.replicas")?.path());
-    let budget = if kafka.is_none() {
-        disruption_budget(pool, others, cluster, "kafka", nodes)?
-    } else {
-        None
+    pods = advise_budget(pods, others, nodes, path);
+    let budget = match kafka {
+        None => disruption_budget(pool, others, cluster, "kafka", nodes)?,
+        Some(_) => None,
     };
     Ok(budget.into_iter().chain([pods]).collect())
 }
 
-/// Returns what Strimzi creates from a `Kafka`. Without node pools, it has brokers of its own, and a ZooKeeper.
-pub(crate) fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
+/// Adds the advice for pods that have the template of their `Kafka`. A template in the pool would replace all of it.
+fn advise_kafka(pods: Created, cluster: &str, pools: usize) -> Created {
+    let terms = Path::fields(REQUIRED_TERMS);
+    let Some(terms) = pods.holder(terms).and_then(|_| pods.source(terms)) else {
+        return pods;
+    };
+
+    let mut term = json!({ "labelSelector": { "matchLabels": { "strimzi.io/name": format!("{cluster}-kafka") } }, "topologyKey": HOST });
+    if pools > 1 {
+        // A controller and a broker can share a node.
+        term["matchLabelKeys"] = json!(["strimzi.io/controller-role"]);
+    }
+    let edit = Edit::append(terms, term);
+    let text = format!("in Kafka {cluster}, {}", instruction(&edit));
+    pods.with_advice(Advice {
+        is_in_parent: true,
+        ..Advice::new(&[NO_ANTI_AFFINITY, ONLY_PREFERRED], terms, text).with_edits(vec![edit])
+    })
+}
+
+/// States how many of all `brokers` may be missing. `kafka` is `spec.kafka`, and `path` the number of brokers.
+fn spare_brokers(
+    pods: Created,
+    kafka: Option<&Node<'_>>,
+    brokers: i64,
+    path: Path,
+    votes: bool,
+) -> Result<Created, FieldError> {
+    let needed = match kafka {
+        Some(kafka) => number(&kafka.get("config")?.entry(IN_SYNC)?)?.unwrap_or(1),
+        None => 1,
+    };
+    let statement = if needed > 1 && needed >= brokers {
+        let reason = format!("{IN_SYNC} is {needed}, and there are only {brokers} brokers");
+        Statement::number(Fact::Tolerated, brokers - needed, reason)
+            .improved_by(format!("run {} brokers, or lower {IN_SYNC}", needed + 1))
+    } else if votes || brokers < 2 {
+        return Ok(pods);
+    } else {
+        Statement::number(
+            Fact::Tolerated,
+            1,
+            "other brokers take over the partitions of one",
+        )
+        .assuming("each topic has one replica more than a write needs")
+    };
+    Ok(pods.state(statement.at(path)))
+}
+
+/// Returns what Strimzi creates from a `Kafka`. Up to version 0.45, it can have brokers of its own, and a ZooKeeper.
+fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let name = kafka.text_at("metadata.name")?;
-    let pools = pools_of(name, others);
+    let (pools, annotations) = (pools_of(name, others), kafka.dig("metadata.annotations")?);
+    let is_enabled =
+        |key| Ok::<_, FieldError>(annotations.entry(key)?.string()? == Some("enabled"));
+
+    let (mut created, mut parts) = (Vec::new(), Vec::new());
     if !pools.is_empty() {
         let nodes = pools.iter().map(replicas).sum();
-        return Ok(disruption_budget(kafka, others, name, "kafka", nodes)?
-            .into_iter()
-            .collect());
+        created.extend(disruption_budget(kafka, others, name, "kafka", nodes)?);
+    } else if is_enabled("strimzi.io/node-pools")?
+        || kafka.value_at("spec.kafka.replicas").is_none()
+    {
+        return Err(FieldError::new(
+            &kafka.get("spec")?,
+            "no KafkaNodePool of this Kafka is in the input",
+        ));
+    } else {
+        parts.push(("kafka", server("broker")));
     }
-    let mut created = Vec::new();
-    for (part, container) in [
-        ("kafka", server("broker")),
-        (
+    if !is_enabled("strimzi.io/kraft")? {
+        parts.push((
             "zookeeper",
             json!({ "name": "zookeeper", "image": "zookeeper" }),
-        ),
-    ] {
+        ));
+    }
+
+    for (part, container) in parts {
         let own = kafka.dig("spec")?.get(part)?;
-        let nodes = count(&own, "replicas", 0)?;
+        let (nodes, path) = (count(&own, "replicas", 0)?, own.get("replicas")?.path());
         if nodes == 0 {
             continue;
         }
+
         let pods = Pods {
             name: format!("{name}-{part}"),
             selector: labels(name, part),
             labels: common_labels(kafka, name, part),
             container,
             defaults: json!({}),
-            fields: &[
-                ("spec.replicas", "replicas"),
-                (
-                    "spec.template.metadata.labels",
-                    "template.pod.metadata.labels",
-                ),
-                ("spec.template.spec.affinity", "template.pod.affinity"),
-                (
-                    "spec.template.spec.topologySpreadConstraints",
-                    "template.pod.topologySpreadConstraints",
-                ),
-            ],
+            fields: &[("spec.replicas", "replicas")],
         };
-        let mut pods = pods.create(kafka, &own)?.without_scale("StrimziPodSet");
-        pods.admits_members = true;
-        if let Some(path) = temporary_data(&own.get("storage")?)? {
-            pods = pods.lose_data(path, LASTING, nodes);
+        let mut pods = data(
+            servers(pods, kafka, &own, None)?,
+            &own.get("storage")?,
+            false,
+            nodes,
+        )?;
+        if part == "kafka" {
+            pods = spare_brokers(pods, Some(&own), nodes, path, false)?;
         }
-        pods = advise_budget(pods, others, nodes, own.get("replicas")?.path());
         created.extend(disruption_budget(kafka, others, name, part, nodes)?);
-        created.push(pods);
+        created.push(advise_budget(pods, others, nodes, path));
     }
     Ok(created)
 }
@@ -177,14 +361,7 @@ fn advise_budget(pods: Created, others: &[&Value], nodes: i64, path: Path) -> Cr
             "create a PodDisruptionBudget with minAvailable: {}; maxUnavailable does not work for pods of Strimzi",
             (nodes - 1).max(0)
         );
-        pods.advice.push(Advice {
-            codes: &[MISSING_BUDGET],
-            path,
-            is_in_parent: false,
-            text,
-            edits: Vec::new(),
-            may_be_right: false,
-        });
+        pods = pods.with_advice(Advice::new(&[MISSING_BUDGET], path, text));
     }
     pods
 }
@@ -192,17 +369,49 @@ fn advise_budget(pods: Created, others: &[&Value], nodes: i64, path: Path) -> Cr
 /// The advice for storage that is deleted with the pods.
 const LASTING: &str = "use storage of the type persistent-claim, with a size";
 
-/// Returns the field that says that the data is deleted with the pods. With several volumes, this must be so for all.
-fn temporary_data(storage: &Node<'_>) -> Result<Option<Path>, FieldError> {
+/// States what becomes of the data in `storage`. A controller keeps its log in the volume with `kraftMetadata`, or else in the one with
+/// the lowest `id`: `VolumeUtils.kraftMetadataPath`.
+fn data(
+    pods: Created,
+    storage: &Node<'_>,
+    is_controller: bool,
+    members: i64,
+) -> Result<Created, FieldError> {
     let kind = storage.get("type")?;
-    if kind.string()? != Some("jbod") {
-        return Ok((kind.string()? == Some("ephemeral")).then(|| kind.path()));
+    match kind.string()? {
+        Some("ephemeral") => return Ok(pods.lose_data(kind.path(), LASTING, members)),
+        Some("persistent-claim") => return Ok(pods.keeps_data(kind.path())),
+        Some("jbod") => {}
+        _ => return Ok(pods),
     }
-    let volumes = storage.items_at("volumes")?;
-    let is_temporary =
-        |volume: &Node<'_>| volume.text_at("type").is_ok_and(|kind| kind == "ephemeral");
-    Ok((!volumes.is_empty() && volumes.iter().all(is_temporary))
-        .then(|| storage.path().field("volumes")))
+
+    let (volumes, path) = (
+        storage.items_at("volumes")?,
+        storage.path().field("volumes"),
+    );
+    let is_temporary = |volume: &&Node<'_>| volume.text_at("type") == Ok("ephemeral");
+    let of_log = volumes.iter().min_by_key(|volume| {
+        (
+            volume.value_at("kraftMetadata").is_none(),
+            count(volume, "id", 0).unwrap_or(0),
+        )
+    });
+    let temporary: Vec<_> = volumes.iter().filter(is_temporary).collect();
+
+    Ok(
+        match (
+            temporary.first(),
+            of_log.filter(|it| is_controller && is_temporary(it)),
+        ) {
+            (None, _) => pods.keeps_data(path),
+            _ if temporary.len() == volumes.len() => pods.lose_data(path, LASTING, members),
+            (_, Some(of_log)) => pods.lose_data(of_log.path(), LASTING, members),
+            (Some(volume), None) => {
+                let reason = "the partitions in an ephemeral volume are deleted with the pod";
+                pods.state(Statement::at_risk(Fact::Data, reason, LASTING).at(volume.path()))
+            }
+        },
+    )
 }
 
 /// Returns the budget for the `nodes` pods of a part of the cluster, unless the operator creates none. Strimzi turns `maxUnavailable` into a
@@ -233,24 +442,16 @@ fn disruption_budget(
     if unavailable == 0 {
         text += "; 0 is right only with the Strimzi Drain Cleaner in its legacy mode";
     }
+    let codes = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
     budget.advice.push(Advice {
-        codes: &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM],
-        path,
-        is_in_parent: false,
-        text,
-        edits: vec![Edit::set(path, 1)],
         may_be_right: unavailable == 0,
+        ..Advice::new(codes, path, text).with_edits(vec![Edit::set(path, 1)])
     });
-    budget.advice.push(Advice {
-        codes: &[OVERLAPPING_BUDGETS],
-        path,
-        is_in_parent: false,
-        text: format!(
-            "delete this budget, unless the Deployment of Strimzi sets {GENERATION} to false"
-        ),
-        edits: Vec::new(),
-        may_be_right: true,
-    });
+    let text =
+        format!("delete this budget, unless the Deployment of Strimzi sets {GENERATION} to false");
+    budget
+        .advice
+        .push(Advice::new(&[OVERLAPPING_BUDGETS], path, text).may_be_right());
     Ok(Some(budget))
 }
 

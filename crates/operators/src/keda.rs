@@ -4,10 +4,33 @@ use serde_json::{Value, json};
 use workload::{FieldError, Node};
 
 use crate::created::{Created, new};
+use crate::model::{Model, Operator, Summary};
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "KEDA",
+        repository: "https://github.com/kedacore/keda",
+        version: "8b4f083ca",
+    };
+    let summary = Summary {
+        members: "from `spec.minReplicaCount` to `spec.maxReplicaCount`, for its target",
+        ..Summary::default()
+    };
+    let model = operator.model(("keda.sh", "ScaledObject"), summary, create);
+    vec![model.reading(&[
+        "spec.advanced.horizontalPodAutoscalerConfig.name",
+        "spec.maxReplicaCount",
+        "spec.minReplicaCount",
+        "spec.scaleTargetRef",
+    ])]
+}
 
 /// Returns the `HorizontalPodAutoscaler` that KEDA creates from a `ScaledObject`.
-pub(crate) fn create(scaled: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let name = format!("keda-hpa-{}", scaled.text_at("metadata.name")?);
+fn create(scaled: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let name = match scaled.text_at("spec.advanced.horizontalPodAutoscalerConfig.name")? {
+        "" => format!("keda-hpa-{}", scaled.text_at("metadata.name")?),
+        name => name.to_owned(),
+    };
     let kind = scaled
         .string_at("spec.scaleTargetRef.kind")?
         .unwrap_or("Deployment");

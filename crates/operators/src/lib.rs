@@ -19,7 +19,6 @@ mod facts;
 mod kafka;
 mod keda;
 mod labels;
-mod logic;
 mod mariadb;
 pub mod model;
 mod mongodb;
@@ -28,6 +27,9 @@ mod not_judged;
 mod opensearch;
 mod owner;
 mod percona;
+mod percona_mongodb;
+mod percona_xtradb;
+mod pod;
 mod postgresql;
 mod prometheus;
 mod rabbitmq;
@@ -50,7 +52,20 @@ pub use not_judged::{is_deployer, not_judged, seems_stateful};
 pub use owner::owner_of_budget;
 
 static MODELS: LazyLock<Vec<Model>> = LazyLock::new(|| {
-    let modules = [logic::models, simple::models];
+    let modules = [
+        ceph::models,
+        cloud_native_pg::models,
+        elasticsearch::models,
+        kafka::models,
+        keda::models,
+        mongodb::models,
+        opensearch::models,
+        percona_mongodb::models,
+        percona_xtradb::models,
+        prometheus::models,
+        simple::models,
+        victoriametrics::models,
+    ];
     modules.into_iter().flat_map(|models| models()).collect()
 });
 

@@ -118,7 +118,42 @@ pub struct Model {
     pub(crate) create: Create,
 }
 
+impl Operator {
+    /// Returns the model of one of its kinds, which reads no fields yet.
+    pub(crate) fn model(
+        self,
+        (group, kind): (&'static str, &'static str),
+        summary: Summary,
+        create: impl Fn(&Node<'_>, &[&Value]) -> Result<Vec<Created>, FieldError>
+        + Send
+        + Sync
+        + 'static,
+    ) -> Model {
+        Model {
+            operator: self,
+            group,
+            kind,
+            summary,
+            reads: Vec::new(),
+            unread: Vec::new(),
+            create: Box::new(create),
+        }
+    }
+}
+
 impl Model {
+    /// Adds to [`Self::reads`].
+    pub(crate) fn reading(mut self, fields: &[&'static str]) -> Self {
+        self.reads.extend(fields);
+        self
+    }
+
+    /// Adds to [`Self::unread`].
+    pub(crate) fn not_reading(mut self, path: &'static str, facts: &[Fact]) -> Self {
+        self.unread.push(Unread::new(path, facts));
+        self
+    }
+
     /// Returns whether advice may name the field at `path`: it is in [`Self::reads`] or [`Self::unread`], or below one of these.
     pub fn declares(&self, path: Path) -> bool {
         let mut pattern = String::new();

@@ -3,143 +3,333 @@
 //!
 //! It creates no budget. It prefers different nodes for the members of a `MongoDB`, but not of a `MongoDBCommunity`.
 
-use std::iter;
-
+use policy::{Fact, Statement};
 use serde_json::{Value, json};
 use workload::edit::{Edit, instruction};
 use workload::{FieldError, Node, Path};
 
-use crate::codes::{EVEN_MEMBERS, ONLY_PREFERRED};
+use crate::advice::Advice;
+use crate::codes::{EVEN_MEMBERS, ONLY_PREFERRED, TOO_FEW_MEMBERS};
 use crate::created::{Created, Pods, count, preferred_apart};
+use crate::model::{Model, Operator, PLACEMENT, Summary};
 
 /// The most members of a replica set that vote.
 pub(crate) const MOST_VOTERS: i64 = 7;
 /// The most shards that are judged.
 const MOST_SHARDS: i64 = 256;
 
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "the agents of the operator form the replica set",
+    ),
+    (
+        Fact::Readiness,
+        "the operator's probe waits until the agent has reached its goal",
+    ),
+    (
+        Fact::Rejoins,
+        "a new pod has the name of the old one in the replica set",
+    ),
+    (Fact::Restarts, "the agents start the members again"),
+];
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "MongoDB Controllers for Kubernetes",
+        repository: "https://github.com/mongodb/mongodb-kubernetes",
+        version: "67a92993f",
+    };
+    let summary = Summary {
+        members: "`spec.members` and `spec.arbiters`",
+        budget: "**none**",
+        apart: "**none**",
+        storage: "a claim",
+    };
+    let community = operator
+        .model(
+            ("mongodbcommunity.mongodb.com", "MongoDBCommunity"),
+            summary,
+            community,
+        )
+        .reading(&[
+            "spec.additionalMongodConfig",
+            "spec.arbiters",
+            "spec.memberConfig",
+            "spec.members",
+            "spec.statefulSet.spec.serviceName",
+            "spec.statefulSet.spec.template",
+            "spec.statefulSet.spec.updateStrategy",
+        ])
+        .not_reading("spec.automationConfig.processes", &[Fact::Tolerated])
+        .not_reading("spec.statefulSet.spec.replicas", &[Fact::Running]);
+
+    let summary = Summary {
+        members: "`spec.members`; for a sharded cluster, `spec.configServerCount` and `spec.mongodsPerShardCount`, for up to 256 shards",
+        budget: "**none**; each shard needs its own",
+        apart: "preferred",
+        ..summary
+    };
+    let enterprise = operator
+        .model(("mongodb.com", "MongoDB"), summary, create)
+        .reading(&[
+            "spec.additionalMongodConfig",
+            "spec.configServerCount",
+            "spec.configSrv.additionalMongodConfig",
+            "spec.configSrvPodSpec.podTemplate",
+            "spec.memberConfig",
+            "spec.members",
+            "spec.mongodsPerShardCount",
+            "spec.persistent",
+            "spec.podSpec.podTemplate",
+            "spec.service",
+            "spec.shard.additionalMongodConfig",
+            "spec.shardCount",
+            "spec.shardOverrides",
+            "spec.shardPodSpec.podTemplate",
+            "spec.statefulSet.spec.serviceName",
+            "spec.statefulSet.spec.template",
+            "spec.statefulSet.spec.updateStrategy",
+            "spec.topology",
+            "spec.type",
+        ])
+        .not_reading("spec.shardSpecificPodSpec", PLACEMENT)
+        .not_reading("spec.statefulSet.spec.replicas", &[Fact::Running]);
+    vec![community, enterprise]
+}
+
+/// The fields of `statefulSet`, by which the user overrides what the operator creates.
+const OVERRIDES: &[(&str, &str)] = &[
+    ("spec.template", "spec.template"),
+    ("spec.updateStrategy", "spec.updateStrategy"),
+];
+
 /// Returns what the operator creates from a `MongoDBCommunity`.
 ///
 /// The arbiters have a StatefulSet of their own. Here they are in that of the other members: they vote, and have the same labels.
-pub(crate) fn community(set: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let name = set.text_at("metadata.name")?;
-    let service = set.string_at("spec.statefulSet.spec.serviceName")?;
-    let service = service.map_or_else(|| format!("{name}-svc"), str::to_owned);
-    let pods = Pods {
-        name: name.to_owned(),
-        selector: json!({ "app": service }),
+fn community(set: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let (name, spec) = (set.text_at("metadata.name")?, set.get("spec")?);
+    let (members, arbiters) = (count(&spec, "members", 0)?, count(&spec, "arbiters", 0)?);
+    let service = spec.string_at("statefulSet.spec.serviceName")?;
+    let pods = |name: String, app: String| Pods {
+        name,
+        selector: json!({ "app": app }),
         labels: json!({}),
         container: mongod(),
         defaults: json!({}),
         fields: &[
-            ("spec.replicas", "spec.members"),
-            ("spec.template", "spec.statefulSet.spec.template"),
+            ("spec.replicas", "members"),
+            ("spec.template", "statefulSet.spec.template"),
+            ("spec.updateStrategy", "statefulSet.spec.updateStrategy"),
         ],
     };
-    let mut created = pods.create(set, set)?;
-    let (members, arbiters) = (
-        count(set, "spec.members", 0)?,
-        count(set, "spec.arbiters", 0)?,
-    );
-    created.voters = voters(set, members, arbiters)?;
-    let mut emptied = None;
-    if arbiters > 0 {
-        if let Some(spec) = created
-            .object
-            .get_mut("spec")
-            .and_then(Value::as_object_mut)
-        {
-            spec.insert("replicas".to_owned(), (members + arbiters).into());
-        }
-        let fewer = Edit::set(Path::fields("spec.arbiters"), arbiters - 1);
-        let text = format!("set spec.arbiters to {}", arbiters - 1);
-        created = created.advise(&[EVEN_MEMBERS], fewer, text);
-        // The output of `kubectl get` has the arbiters' own StatefulSet. This one takes its place, so that they count once.
+
+    let service = service.map_or_else(|| format!("{name}-svc"), str::to_owned);
+    let mut created = pods(name.to_owned(), service).create(set, &spec)?;
+    created.object["spec"]["replicas"] = (members + arbiters).into();
+    created = votes(created, &spec.get("memberConfig")?, members, arbiters)?
+        .shows_all(FACTS)
+        .rolls_as_stateful_set()
+        .keeps_data(spec.path())
+        .doubt_overrides(
+            &spec.dig("statefulSet.spec.template.spec.containers")?,
+            "mongod",
+        )?;
+    created = doubt_storage(created, &spec.get("additionalMongodConfig")?);
+    if arbiters == 0 {
+        return Ok(vec![created]);
+    }
+
+    let path = spec.get("arbiters")?.path();
+    let reason =
+        "the operator updates the StatefulSets of the members and of the arbiters at the same time";
+    let risk = if members + arbiters < 5 {
+        Statement::at_risk(
+            Fact::Updated,
+            reason,
+            "replace the arbiters by members with data",
+        )
+    } else {
+        Statement::number(Fact::Updated, 2, reason)
+    };
+    let text = format!("set spec.arbiters to {}", arbiters - 1);
+    created =
+        created
+            .state(risk.at(path))
+            .advise(&[EVEN_MEMBERS], Edit::set(path, arbiters - 1), text);
+
+    // The output of `kubectl get` has the arbiters' own StatefulSet. This one takes its place, so that they count once.
+    let name = format!("{name}-arb");
+    let mut emptied = Pods {
+        fields: &[],
+        ..pods(name.clone(), name)
+    }
+    .create(set, &spec)?;
+    emptied.object["spec"]["replicas"] = 0.into();
+    Ok(vec![created, emptied])
+}
+
+/// A replica set of a `MongoDB`. Its fields are below `spec`.
+struct ReplicaSet {
+    name: String,
+    service: String,
+    members: &'static str,
+    template: &'static str,
+    configuration: &'static str,
+}
+
+impl ReplicaSet {
+    /// Returns its pods, without their votes.
+    fn create(self, database: &Node<'_>) -> Result<Created, FieldError> {
+        let spec = database.get("spec")?;
         let pods = Pods {
-            name: format!("{name}-arb"),
-            selector: json!({ "app": format!("{name}-arb") }),
+            selector: json!({ "app": self.service, "controller": "mongodb-enterprise-operator", "pod-anti-affinity": self.name }),
+            defaults: preferred_apart(&json!({ "pod-anti-affinity": self.name })),
+            name: self.name,
             labels: json!({}),
             container: mongod(),
-            defaults: json!({}),
-            fields: &[],
+            fields: &[
+                ("spec.replicas", self.members),
+                ("spec.template", self.template),
+            ],
         };
-        let mut pods = pods.create(set, set)?;
-        pods.object["spec"]["replicas"] = 0.into();
-        emptied = Some(pods);
+        let created = pods
+            .create(database, &spec)?
+            .shows_all(FACTS)
+            .rolls_as_stateful_set();
+
+        let persistent = spec.get("persistent")?;
+        let created = if persistent.boolean()? == Some(false) {
+            created.lose_data(
+                persistent.path(),
+                "set spec.persistent to true",
+                count(&spec, self.members, 1)?,
+            )
+        } else {
+            created.keeps_data(persistent.path())
+        };
+        Ok(doubt_storage(created, &spec.dig(self.configuration)?))
     }
-    Ok(iter::once(created).chain(emptied).collect())
 }
 
 /// Returns what the operator creates from a `MongoDB`.
-pub(crate) fn create(database: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let name = database.text_at("metadata.name")?;
-    let topology = database.dig("spec.topology")?;
+fn create(database: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let (name, spec) = (database.text_at("metadata.name")?, database.get("spec")?);
+    let topology = spec.get("topology")?;
     if topology.string()? == Some("MultiCluster") {
         return Err(FieldError::new(
             &topology,
             "the members run in several Kubernetes clusters",
         ));
     }
-    let replica_set = |name: String,
-                       service: String,
-                       fields: &[(&str, &'static str); 2]|
-     -> Result<_, FieldError> {
-        let selector = json!({
-            "app": service,
-            "controller": "mongodb-enterprise-operator",
-            "pod-anti-affinity": name,
-        });
-        let defaults = preferred_apart(&json!({ "pod-anti-affinity": name }));
-        let pods = Pods {
-            name,
-            selector,
-            labels: json!({}),
-            container: mongod(),
-            defaults,
-            fields,
-        };
-        let mut created = pods.create(database, database)?;
-        let members = count(database, fields[0].1, 0)?;
-        created.voters = voters(database, members, 0)?;
-        let persistent = database.dig("spec.persistent")?;
-        if persistent.boolean()? == Some(false) {
-            created = created.lose_data(persistent.path(), "set spec.persistent to true", members);
-        }
-        Ok(created)
+
+    let kind = spec.text_at("type")?;
+    if kind == "ShardedCluster" {
+        return sharded(database);
+    }
+    let service = spec
+        .string_at("statefulSet.spec.serviceName")?
+        .or(spec.string_at("service")?);
+    let set = ReplicaSet {
+        name: name.to_owned(),
+        service: service.map_or_else(|| format!("{name}-svc"), str::to_owned),
+        members: "members",
+        template: "podSpec.podTemplate",
+        configuration: "additionalMongodConfig",
     };
-    match database.text_at("spec.type")? {
-        "ReplicaSet" => {
-            let service = database.string_at("spec.service")?;
-            let service = service.map_or_else(|| format!("{name}-svc"), str::to_owned);
-            let fields = &[
-                ("spec.replicas", "spec.members"),
-                ("spec.template", "spec.podSpec.podTemplate"),
-            ];
-            Ok(vec![replica_set(name.to_owned(), service, fields)?])
+    let mut created = set.create(database)?;
+    created.copy(&spec.get("statefulSet")?, OVERRIDES)?;
+
+    match kind {
+        "ReplicaSet" => Ok(vec![votes(
+            created,
+            &spec.get("memberConfig")?,
+            count(&spec, "members", 0)?,
+            0,
+        )?]),
+        "Standalone" => {
+            created.object["spec"]["replicas"] = 1.into();
+            created.object["spec"]["template"]["spec"]["containers"][0]["args"] = json!([]);
+            Ok(vec![created])
         }
-        "ShardedCluster" => {
-            let fields = &[
-                ("spec.replicas", "spec.configServerCount"),
-                ("spec.template", "spec.configSrvPodSpec.podTemplate"),
-            ];
-            let mut sets = vec![replica_set(
-                format!("{name}-config"),
-                format!("{name}-cs"),
-                fields,
-            )?];
-            // Each shard needs a budget of its own.
-            for shard in 0..count(database, "spec.shardCount", 0)?.min(MOST_SHARDS) {
-                let fields = &[
-                    ("spec.replicas", "spec.mongodsPerShardCount"),
-                    ("spec.template", "spec.shardPodSpec.podTemplate"),
-                ];
-                sets.push(advise_shard(
-                    replica_set(format!("{name}-{shard}"), format!("{name}-sh"), fields)?,
-                    name,
-                ));
+        _ => Err(FieldError::new(
+            &spec.get("type")?,
+            "must be Standalone, ReplicaSet or ShardedCluster",
+        )),
+    }
+}
+
+/// Returns the configuration servers and the shards of a `MongoDB`. Each shard needs a budget of its own.
+fn sharded(database: &Node<'_>) -> Result<Vec<Created>, FieldError> {
+    let (name, spec) = (database.text_at("metadata.name")?, database.get("spec")?);
+    let servers = ReplicaSet {
+        name: format!("{name}-config"),
+        service: format!("{name}-cs"),
+        members: "configServerCount",
+        template: "configSrvPodSpec.podTemplate",
+        configuration: "configSrv.additionalMongodConfig",
+    };
+    let members = count(&spec, "configServerCount", 0)?;
+    let mut sets = vec![votes(
+        servers.create(database)?,
+        &spec.get("memberConfig")?,
+        members,
+        0,
+    )?];
+
+    for shard in 0..count(&spec, "shardCount", 0)?.min(MOST_SHARDS) {
+        let shard = format!("{name}-{shard}");
+        let set = ReplicaSet {
+            name: shard.clone(),
+            service: format!("{name}-sh"),
+            members: "mongodsPerShardCount",
+            template: "shardPodSpec.podTemplate",
+            configuration: "shard.additionalMongodConfig",
+        };
+        let mut created = set.create(database)?;
+
+        let (mut members, mut options) = (
+            count(&spec, "mongodsPerShardCount", 0)?,
+            spec.get("memberConfig")?,
+        );
+        for own in spec.items_at("shardOverrides")? {
+            if own.strings_at("shardNames")?.contains(&shard.as_str()) {
+                created.copy(
+                    &own,
+                    &[
+                        ("spec.replicas", "members"),
+                        ("spec.template", "podSpec.podTemplate"),
+                    ],
+                )?;
+                created.copy(&own.get("statefulSet")?, OVERRIDES)?;
+                created = doubt_storage(created, &own.get("additionalMongodConfig")?);
+                members = count(&own, "members", members)?;
+                options = Some(own.get("memberConfig")?)
+                    .filter(Node::is_present)
+                    .unwrap_or(options);
             }
-            Ok(sets)
         }
-        _ => Ok(Vec::new()),
+        sets.push(advise_shard(votes(created, &options, members, 0)?, name));
+    }
+    Ok(sets)
+}
+
+/// Makes the data unknown if the `configuration` of mongod moves it, or keeps it in memory. Its keys have several spellings.
+pub(crate) fn doubt_storage(pods: Created, configuration: &Node<'_>) -> Created {
+    let text = configuration
+        .value()
+        .map(Value::to_string)
+        .unwrap_or_default();
+    match ["inMemory", "dbPath"]
+        .into_iter()
+        .find(|word| text.contains(word))
+    {
+        Some(word) => pods.doubt(
+            &[Fact::Data],
+            configuration.path(),
+            format!("the configuration of mongod has {word}"),
+        ),
+        None => pods,
     }
 }
 
@@ -156,14 +346,47 @@ fn advise_shard(shard: Created, name: &str) -> Created {
     shard.advise(&[ONLY_PREFERRED], edit, text)
 }
 
-/// Returns the number of members that vote, if not all do. The user can take the vote from members with data.
-fn voters(set: &Node<'_>, members: i64, arbiters: i64) -> Result<Option<i64>, FieldError> {
-    let mut voters = members + arbiters;
-    for (_, options) in (0..members).zip(set.items_at("spec.memberConfig")?) {
-        voters -= i64::from(count(&options, "votes", 1)? == 0);
+/// States who votes and who can be elected. `options` has an item for each of the first members with data.
+fn votes(
+    mut set: Created,
+    options: &Node<'_>,
+    members: i64,
+    arbiters: i64,
+) -> Result<Created, FieldError> {
+    let (mut voters, mut electable) = (members, members);
+    for (_, own) in (0..members).zip(options.items()?) {
+        let has_vote = count(&own, "votes", 1)? > 0;
+        let priority = own
+            .string_at("priority")?
+            .and_then(|text| text.parse::<f64>().ok());
+        voters -= i64::from(!has_vote);
+        electable -= i64::from(!has_vote || priority.is_some_and(|priority| priority <= 0.0));
     }
-    voters = voters.min(MOST_VOTERS);
-    Ok((voters < members + arbiters).then_some(voters))
+
+    if electable < voters {
+        set = set.with_electable(
+            electable,
+            options.path(),
+            "give 3 members or more a priority above 0",
+        );
+    }
+    if voters < members {
+        let text = format!(
+            "give an odd number of members a vote in {}, and at least 3",
+            options.path()
+        );
+        set = set.with_advice(Advice::new(
+            &[EVEN_MEMBERS, TOO_FEW_MEMBERS],
+            options.path(),
+            text,
+        ));
+    }
+    let voters = (voters + arbiters).min(MOST_VOTERS);
+    Ok(if voters < members + arbiters {
+        set.with_voters(voters)
+    } else {
+        set
+    })
 }
 
 /// Returns the container of a member of a replica set.

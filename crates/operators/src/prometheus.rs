@@ -3,40 +3,106 @@
 //!
 //! It creates no budget, and keeps the pods apart only if the user says so. Without `storage`, the data is in an `emptyDir`.
 
+use policy::{Fact, Statement};
 use serde_json::{Value, json};
 use workload::{FieldError, Node};
 
-use crate::created::{Created, Pods, count, merge};
+use crate::created::{Created, Pods, SPREAD, count, merge};
+use crate::model::{Model, Operator, Summary};
 
 /// The label that the StatefulSets of a `Prometheus` differ in.
 const SHARD: &str = "operator.prometheus.io/shard";
 
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "all replicas have the same configuration, and none needs another",
+    ),
+    (
+        Fact::Readiness,
+        "the operator's probe waits until the replica has read its data",
+    ),
+    (Fact::Rejoins, "each replica starts by itself"),
+    (Fact::Restarts, "each replica starts by itself"),
+];
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "Prometheus Operator",
+        repository: "https://github.com/prometheus-operator/prometheus-operator",
+        version: "6adcebc50",
+    };
+    let summary = Summary {
+        members: "`spec.replicas`",
+        budget: "**none**",
+        apart: "**none**",
+        storage: "**`emptyDir`** without `spec.storage`",
+    };
+    let group = "monitoring.coreos.com";
+    let models = [
+        operator.model((group, "Alertmanager"), summary, alertmanager),
+        operator
+            .model((group, "Prometheus"), summary, prometheus)
+            .reading(&["spec.shards"]),
+        operator
+            .model((group, "ThanosRuler"), summary, thanos_ruler)
+            .reading(&["spec.remoteWrite"]),
+    ];
+    let complete = |model: Model| {
+        model
+            .reading(&[
+                "spec.affinity",
+                "spec.containers",
+                "spec.nodeSelector",
+                "spec.podMetadata.labels",
+                "spec.replicas",
+                "spec.schedulerName",
+                "spec.storage",
+                "spec.topologySpreadConstraints",
+                "spec.updateStrategy",
+            ])
+            .not_reading("spec.paused", &[Fact::Updated])
+    };
+    models.into_iter().map(complete).collect()
+}
+
 /// Returns what the operator creates from a `Prometheus`. One StatefulSet stands for those of all shards.
-pub(crate) fn prometheus(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn prometheus(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let name = resource.text_at("metadata.name")?;
     let labels = json!({ "prometheus": name, "operator.prometheus.io/name": name });
-    let mut created = create(resource, "prometheus", "prometheus", &labels)?;
-    let replicas = count(resource, "spec.replicas", 1)?;
-    let pods = &mut created.object["spec"];
-    pods["replicas"] = (replicas * count(resource, "spec.shards", 1)?.max(1)).into();
-    let selector = pods["selector"].clone();
-    pods["template"]["metadata"]["labels"][SHARD] = "0".into();
+    let mut pods = create(resource, "prometheus", "prometheus", &labels)?;
+    pods.label(SHARD, "0");
+
     // The operator adds its labels to the selectors of these constraints.
-    let constraints = pods
-        .pointer_mut("/template/spec/topologySpreadConstraints")
-        .and_then(Value::as_array_mut);
-    for constraint in constraints
-        .into_iter()
-        .flatten()
-        .filter(|it| it.get("additionalLabelSelectors").is_some())
+    let selector = pods.object["spec"]["selector"].clone();
+    for constraint in pods
+        .constraints()
+        .filter(|it| it.contains_key("additionalLabelSelectors"))
     {
-        merge(constraint, json!({ "labelSelector": selector }));
+        merge(
+            constraint.entry("labelSelector").or_insert(Value::Null),
+            selector.clone(),
+        );
     }
-    Ok(vec![created])
+
+    let (replicas, shards) = (
+        count(resource, "spec.replicas", 1)?,
+        count(resource, "spec.shards", 1)?,
+    );
+    if shards > 1 {
+        pods.object["spec"]["replicas"] = (replicas * shards).into();
+        let reason = format!(
+            "each of the {shards} shards has its own targets, and runs in {replicas} of the pods"
+        );
+        let fix = format!("set spec.replicas to {}", replicas + 1);
+        let statement = Statement::number(Fact::Tolerated, replicas - 1, reason).improved_by(fix);
+        pods = pods.state(statement.at(resource.dig("spec.shards")?.path()));
+    }
+    Ok(vec![pods])
 }
 
 /// Returns what the operator creates from an `Alertmanager`.
-pub(crate) fn alertmanager(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn alertmanager(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let labels = json!({ "alertmanager": resource.text_at("metadata.name")? });
     Ok(vec![create(
         resource,
@@ -47,7 +113,7 @@ pub(crate) fn alertmanager(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Crea
 }
 
 /// Returns what the operator creates from a `ThanosRuler`.
-pub(crate) fn thanos_ruler(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn thanos_ruler(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
     let labels = json!({ "thanos-ruler": resource.text_at("metadata.name")? });
     Ok(vec![create(resource, "thanos-ruler", "thanos", &labels)?])
 }
@@ -73,21 +139,48 @@ fn create(
         defaults: json!({}),
         fields: &[
             ("spec.replicas", "spec.replicas"),
-            ("spec.template.spec.affinity", "spec.affinity"),
-            (
-                "spec.template.spec.topologySpreadConstraints",
-                "spec.topologySpreadConstraints",
-            ),
             ("spec.template.metadata.labels", "spec.podMetadata.labels"),
+            ("spec.template.spec.affinity", "spec.affinity"),
+            ("spec.template.spec.nodeSelector", "spec.nodeSelector"),
+            ("spec.template.spec.schedulerName", "spec.schedulerName"),
+            (SPREAD, "spec.topologySpreadConstraints"),
+            ("spec.updateStrategy", "spec.updateStrategy"),
         ],
     };
-    let (pods, storage) = (
-        pods.create(resource, resource)?,
+    let (replicas, storage) = (
+        count(resource, "spec.replicas", 1)?,
         resource.dig("spec.storage")?,
     );
-    if storage.get("volumeClaimTemplate")?.is_present() {
-        return Ok(pods);
+    let pods = pods
+        .create(resource, resource)?
+        .shows_all(FACTS)
+        .rolls_as_stateful_set()
+        .takes_over(replicas, "the other replicas do the same work")
+        .doubt_overrides(&resource.dig("spec.containers")?, program)?;
+
+    if program == "thanos-ruler" && !resource.items_at("spec.remoteWrite")?.is_empty() {
+        return Ok(pods.shows(
+            Fact::Data,
+            "with remoteWrite, the ruler sends its results away, and keeps none",
+        ));
     }
-    let text = "set spec.storage.volumeClaimTemplate";
-    Ok(pods.lose_data(storage.path(), text, count(resource, "spec.replicas", 1)?))
+    // The operator takes the first of the three that is set.
+    for temporary in [storage.get("emptyDir")?, storage.get("ephemeral")?] {
+        if temporary.is_present() {
+            let text = format!(
+                "remove {}, and set spec.storage.volumeClaimTemplate",
+                temporary.path()
+            );
+            return Ok(pods.lose_data(temporary.path(), text, replicas));
+        }
+    }
+    Ok(if storage.get("volumeClaimTemplate")?.is_present() {
+        pods.keeps_data(storage.path())
+    } else {
+        pods.lose_data(
+            storage.path(),
+            "set spec.storage.volumeClaimTemplate",
+            replicas,
+        )
+    })
 }

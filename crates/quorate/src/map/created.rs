@@ -40,7 +40,7 @@ pub(super) fn statements(
     let is_open = |fact| {
         !set.statements
             .iter()
-            .any(|own| own.fact == fact && own.is_shown())
+            .any(|own| own.fact == fact && own.state != State::AtRisk)
     };
     of_model
         .chain(of_policies.filter(|statement| is_open(statement.fact)))

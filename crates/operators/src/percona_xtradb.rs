@@ -1,0 +1,194 @@
+//! The Percona Operator for XtraDB Cluster: `pkg/apis/pxc/v1/pxc_types.go` and `pkg/pxc/statefulset.go`.
+
+use policy::{Fact, Statement};
+use serde_json::{Value, json};
+use workload::edit::Edit;
+use workload::{FieldError, Node};
+
+use crate::created::{Created, count};
+use crate::model::{Model, Operator, PLACEMENT, Summary};
+use crate::percona::{Component, KEYS, OLD_KEYS, data, is_before, is_unsafe};
+
+const FACTS: &[(Fact, &str)] = &[
+    (
+        Fact::OneCluster,
+        "each member finds the others through their Service",
+    ),
+    (
+        Fact::Readiness,
+        "the operator's probe waits until the member is in the primary component",
+    ),
+    (
+        Fact::Rejoins,
+        "a new pod gets what it lacks from the other members",
+    ),
+];
+
+pub(crate) fn models() -> Vec<Model> {
+    let operator = Operator {
+        name: "Percona Operator for XtraDB Cluster",
+        repository: "https://github.com/percona/percona-xtradb-cluster-operator",
+        version: "b3b0b10a7",
+    };
+    let summary = Summary {
+        members: "`size` of `spec.pxc`, `spec.haproxy` and `spec.proxysql`",
+        budget: "one eviction at a time",
+        apart: "required",
+        storage: "`volumeSpec` decides",
+    };
+    let model = operator
+        .model(("pxc.percona.com", "PerconaXtraDBCluster"), summary, create)
+        .reading(&[
+            "spec.allowUnsafeConfigurations",
+            "spec.crVersion",
+            "spec.unsafeFlags",
+            "spec.updateStrategy",
+        ])
+        .reading(&[
+            "spec.pxc.affinity",
+            "spec.pxc.labels",
+            "spec.pxc.nodeSelector",
+            "spec.pxc.podDisruptionBudget",
+            "spec.pxc.size",
+            "spec.pxc.topologySpreadConstraints",
+            "spec.pxc.autoRecovery",
+            "spec.pxc.configuration",
+            "spec.pxc.volumeSpec",
+        ])
+        .reading(&[
+            "spec.haproxy.affinity",
+            "spec.haproxy.labels",
+            "spec.haproxy.nodeSelector",
+            "spec.haproxy.podDisruptionBudget",
+            "spec.haproxy.size",
+            "spec.haproxy.topologySpreadConstraints",
+            "spec.haproxy.enabled",
+        ])
+        .reading(&[
+            "spec.proxysql.affinity",
+            "spec.proxysql.labels",
+            "spec.proxysql.nodeSelector",
+            "spec.proxysql.podDisruptionBudget",
+            "spec.proxysql.size",
+            "spec.proxysql.topologySpreadConstraints",
+            "spec.proxysql.enabled",
+        ])
+        .not_reading("spec.pause", &[Fact::Running])
+        .not_reading("spec.pxc.hookScript", &[Fact::Data, Fact::Rejoins])
+        .not_reading("spec.pxc.schedulerName", PLACEMENT);
+    vec![model]
+}
+
+/// Returns what the operator creates from a `PerconaXtraDBCluster`.
+fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+    let mut created = Vec::from(members(cluster)?);
+    for name in ["haproxy", "proxysql"] {
+        let part = cluster.get("spec")?.get(name)?;
+        if part.boolean_at("enabled")? == Some(true) {
+            let (written, is_unsafe) = (count(&part, "size", 0)?, is_unsafe(cluster, "proxySize")?);
+            let size = if is_unsafe { written } else { written.max(2) };
+            let [budget, pods] = component(cluster, name, size)?.create_proxies(cluster, &part)?;
+            let reason =
+                format!("the operator needs 2 pods of {name} or more, and the size is {written}");
+            created.extend([budget, refuse_size(pods, cluster, &part, size, &reason)?]);
+        }
+    }
+    Ok(created)
+}
+
+/// Returns the budget and the StatefulSet of the members of Galera.
+fn members(cluster: &Node<'_>) -> Result<[Created; 2], FieldError> {
+    let part = cluster.dig("spec.pxc")?;
+    let (written, is_unsafe) = (count(&part, "size", 0)?, is_unsafe(cluster, "pxcSize")?);
+    let size = if is_unsafe {
+        written
+    } else {
+        written.clamp(3, 5) | 1
+    };
+
+    let [budget, mut pods] = component(cluster, "pxc", size)?.create(cluster, &part)?;
+    pods.checks_count = !is_unsafe;
+    let reason = format!("the operator accepts only 3 or 5 members, and the size is {written}");
+    pods = refuse_size(pods, cluster, &part, size, &reason)?;
+    pods = data(pods, &part)?.shows_all(FACTS).rolls_as_stateful_set();
+
+    let configuration = part.get("configuration")?;
+    let text = configuration.string()?.unwrap_or_default();
+    if let Some(option) = ["pc.weight", "pc.ignore_quorum", "pc.ignore_sb"]
+        .into_iter()
+        .find(|it| text.contains(it))
+    {
+        pods = pods.doubt(
+            &[Fact::Tolerated],
+            configuration.path(),
+            format!("the option {option} changes the votes"),
+        );
+    }
+
+    let recovery = part.get("autoRecovery")?;
+    pods = if recovery.boolean()? == Some(false) {
+        let reason = "autoRecovery is off, so after a crash of all members you must choose the one that starts";
+        pods.state(
+            Statement::at_risk(
+                Fact::Restarts,
+                reason,
+                format!("remove {}", recovery.path()),
+            )
+            .at(recovery.path()),
+        )
+    } else {
+        pods.shows(
+            Fact::Restarts,
+            "the operator starts the member with the newest data first",
+        )
+    };
+    Ok([budget, pods])
+}
+
+/// Says that the operator refuses the size of `part`, if it is not `right`. Before `crVersion` 1.15, it corrects the size in silence.
+fn refuse_size(
+    pods: Created,
+    cluster: &Node<'_>,
+    part: &Node<'_>,
+    right: i64,
+    reason: &str,
+) -> Result<Created, FieldError> {
+    if count(part, "size", 0)? == right || is_before(cluster, 15)? {
+        return Ok(pods);
+    }
+    let path = part.get("size")?.path();
+    Ok(pods.refused(
+        path,
+        reason,
+        format!("set {path} to {right}"),
+        vec![Edit::set(path, right)],
+    ))
+}
+
+fn component(
+    cluster: &Node<'_>,
+    component: &str,
+    size: i64,
+) -> Result<Component<'static>, FieldError> {
+    let name = cluster.text_at("metadata.name")?;
+    let image = if component == "pxc" {
+        "percona-xtradb-cluster"
+    } else {
+        component
+    };
+    Ok(Component {
+        name: format!("{name}-{component}"),
+        budget_name: format!("{name}-{component}"),
+        labels: json!({
+            "app.kubernetes.io/name": "percona-xtradb-cluster",
+            "app.kubernetes.io/instance": name,
+            "app.kubernetes.io/managed-by": "percona-xtradb-cluster-operator",
+            "app.kubernetes.io/part-of": "percona-xtradb-cluster",
+            "app.kubernetes.io/component": component,
+        }),
+        container: json!({ "name": component, "image": image }),
+        size,
+        keys: &[KEYS[0], KEYS[1], OLD_KEYS[0], OLD_KEYS[1]],
+        spread: "ScheduleAnyway",
+    })
+}

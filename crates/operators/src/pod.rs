@@ -1,0 +1,142 @@
+//! The parts of a pod that several operators take from the user, or complete, in the same way.
+
+use policy::{Fact, Statement};
+use serde_json::{Value, json};
+use workload::{FieldError, Node};
+
+use crate::advice::Advice;
+use crate::codes::HEAP_WITHOUT_ROOM;
+use crate::created::{Created, merge};
+use crate::facts::Doubt;
+
+/// The facts that the command of a container can change.
+pub(crate) const START: &[Fact] = &[Fact::OneCluster, Fact::Data, Fact::Rejoins, Fact::Restarts];
+
+/// Returns the item of a list that has this name.
+pub(crate) fn named<'a>(list: &Node<'a>, name: &str) -> Result<Option<Node<'a>>, FieldError> {
+    for item in list.items()? {
+        if item.text_at("name")? == name || item.text_at("metadata.name")? == name {
+            return Ok(Some(item));
+        }
+    }
+    Ok(None)
+}
+
+impl Created {
+    /// States what becomes of the data in `volume`, a volume of the pod that the user has written. `fix` lets the data last.
+    pub(crate) fn data_in(self, volume: &Node<'_>, fix: &str, members: i64) -> Self {
+        let is = |kind| volume.value_at(kind).is_some();
+        let statement = if is("emptyDir") || is("ephemeral") {
+            return self.lose_data(volume.path(), fix, members);
+        } else if is("persistentVolumeClaim") && members < 2 {
+            return self.keeps_data(volume.path());
+        } else if is("hostPath") {
+            Statement::at_risk(Fact::Data, "the data stays on the node if a pod moves", fix)
+        } else {
+            Statement::unknown(
+                Fact::Data,
+                "nothing shows that each member has a lasting volume of its own",
+                fix,
+            )
+        };
+        self.state(statement.at(volume.path()))
+    }
+
+    /// Adds doubts if the user replaces the command or the readiness probe of the container `name`, in the list `containers`.
+    pub(crate) fn doubt_overrides(
+        mut self,
+        containers: &Node<'_>,
+        name: &str,
+    ) -> Result<Self, FieldError> {
+        let Some(container) = named(containers, name)? else {
+            return Ok(self);
+        };
+        let overrides: [(_, &[Fact]); 5] = [
+            ("command", START),
+            ("args", START),
+            ("readinessProbe.exec", &[Fact::Readiness]),
+            ("readinessProbe.httpGet", &[Fact::Readiness]),
+            ("readinessProbe.tcpSocket", &[Fact::Readiness]),
+        ];
+        for (field, facts) in overrides {
+            let field = container.dig(field)?;
+            if field.is_present() {
+                self.doubts.push(Doubt::unread(field.path(), facts));
+            }
+        }
+        Ok(self)
+    }
+
+    /// Gives the container the `options` of a JVM, which come from `field`, and the resources in `part`.
+    pub(crate) fn with_heap(
+        mut self,
+        options: &str,
+        field: &Node<'_>,
+        part: &Node<'_>,
+    ) -> Result<Self, FieldError> {
+        let variable = json!({ "name": "JAVA_OPTS", "value": options });
+        list(&mut self.object["spec"]["template"]["spec"]["containers"][0]["env"]).push(variable);
+        self.copy_to_container(part, &[("resources", "resources")])?;
+
+        let text = format!(
+            "lower the heap in {} to half of the memory limit, or raise the limit",
+            field.path()
+        );
+        Ok(self.with_advice(Advice::new(&[HEAP_WITHOUT_ROOM], field.path(), text)))
+    }
+
+    /// Adds a required anti-affinity term of the operator after those of the user, whose positions stay the same.
+    pub(crate) fn require_apart(&mut self, labels: &Value, topology_key: &str) {
+        let terms = [
+            "spec",
+            "template",
+            "spec",
+            "affinity",
+            "podAntiAffinity",
+            "requiredDuringSchedulingIgnoredDuringExecution",
+        ];
+        // The policies report a field of another type.
+        let terms = terms
+            .into_iter()
+            .try_fold(&mut self.object, |value, field| {
+                (value.is_null() || value.is_object()).then(|| &mut value[field])
+            });
+        if let Some(terms) = terms.filter(|terms| terms.is_null() || terms.is_array()) {
+            list(terms).push(
+                json!({ "labelSelector": { "matchLabels": labels }, "topologyKey": topology_key }),
+            );
+        }
+    }
+
+    /// Returns the topology spread constraints that are objects, for an operator that completes them.
+    pub(crate) fn constraints(
+        &mut self,
+    ) -> impl Iterator<Item = &mut serde_json::Map<String, Value>> {
+        let all = self
+            .object
+            .pointer_mut("/spec/template/spec/topologySpreadConstraints");
+        all.and_then(Value::as_array_mut)
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_object_mut)
+    }
+
+    /// Gives the pods a label.
+    pub(crate) fn label(&mut self, key: &str, value: &str) {
+        merge(
+            &mut self.object,
+            json!({ "spec": { "template": { "metadata": { "labels": { key: value } } } } }),
+        );
+    }
+}
+
+/// Returns the list in `value`, and creates it if there is none.
+pub(crate) fn list(value: &mut Value) -> &mut Vec<Value> {
+    match value {
+        Value::Array(items) => items,
+        other => {
+            *other = Value::Array(Vec::new());
+            list(other)
+        }
+    }
+}
