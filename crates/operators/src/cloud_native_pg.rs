@@ -52,16 +52,11 @@ pub(crate) fn models() -> Vec<Model> {
             "spec.enablePDB",
             "spec.inheritedMetadata.labels",
             "spec.instances",
-            "spec.minSyncReplicas",
             "spec.nodeMaintenanceWindow",
             "spec.postgresql.synchronous",
             "spec.schedulerName",
             "spec.topologySpreadConstraints",
-        ])
-        .not_reading(
-            "spec.postgresql.syncReplicaElectionConstraint.enabled",
-            &[Fact::Tolerated],
-        );
+        ]);
     vec![model]
 }
 
@@ -166,7 +161,8 @@ fn keep_apart(
     Ok(pods.advise(&[ONLY_PREFERRED], Edit::set(kind.path(), "required"), text))
 }
 
-/// States how many instances may be missing: all but the primary and the standbys that each write waits for.
+/// States how many instances may be missing: all but the primary and the standbys that each write waits for. The operator
+/// ignores `minSyncReplicas` while too few standbys are ready.
 fn standbys(pods: Created, cluster: &Node<'_>, instances: i64) -> Result<Created, FieldError> {
     let mut pods = pods.takes_over(instances, "the operator promotes a replica");
 
@@ -180,20 +176,6 @@ fn standbys(pods: Created, cluster: &Node<'_>, instances: i64) -> Result<Created
             );
             pods = pods.state(statement.at(own.path));
         }
-    }
-
-    let least = cluster.dig("spec.minSyncReplicas")?;
-    if let Some(needed @ 1..) = least.int32()?.map(i64::from) {
-        let reason = format!(
-            "each write waits for {needed} of {} standbys",
-            instances - 1
-        );
-        let statement = Statement::number(Fact::Tolerated, instances - 1 - needed, reason);
-        pods = pods.state(
-            statement
-                .improved_by(format!("set spec.instances to {}", needed + 2))
-                .at(least.path()),
-        );
     }
     Ok(pods)
 }

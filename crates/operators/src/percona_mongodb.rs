@@ -132,13 +132,26 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     }
     if routers.is_present() {
         let name = format!("{}-mongos", cluster.text_at("metadata.name")?);
+        let written = count(&routers, "size", 0)?;
+        let size = if is_unsafe(cluster, "mongosSize")? {
+            written
+        } else {
+            written.max(2)
+        };
         let routing = Component {
             budget_name: name.clone(),
             name,
             container: json!({ "name": "mongos", "image": "mongos" }),
-            ..component(cluster, "mongos", count(&routers, "size", 0)?)?
+            ..component(cluster, "mongos", size)?
         };
-        created.extend(routing.create_proxies(cluster, &routers)?);
+        let [budget, mut pods] = routing.create_proxies(cluster, &routers)?;
+        if size != written && !is_before(cluster, 16)? {
+            let edit = Edit::set(routers.path().field("size"), size);
+            let reason =
+                format!("the operator needs 2 pods of mongos or more, and the size is {written}");
+            pods = pods.refused(edit.path(), reason, instruction(&edit), vec![edit]);
+        }
+        created.extend([budget, pods]);
     }
     Ok(created)
 }
@@ -164,6 +177,16 @@ impl Sizes {
                 arbiters: 0,
             }
         }
+    }
+
+    /// Returns the numbers that the operator takes in silence before `crVersion` 1.16, if `is_old`, and otherwise those to advise.
+    fn corrected(self, is_old: bool) -> Self {
+        let data = if is_old && self.arbiters > 0 {
+            self.data.max(4)
+        } else {
+            self.data
+        };
+        Self { data, ..self }.safe()
     }
 
     /// Says that the operator refuses these numbers for `set`.
@@ -225,17 +248,10 @@ fn replica_set(
         arbiters: enabled(&arbiter)?,
     };
     let (is_unsafe, is_old) = (is_unsafe(cluster, "replsetSize")?, is_before(cluster, 16)?);
-    let sizes = match written {
-        _ if is_unsafe => written,
-        Sizes {
-            arbiters: 1..,
-            data,
-        } if is_old => Sizes {
-            data: data.max(4),
-            ..written
-        }
-        .safe(),
-        _ => written.safe(),
+    let sizes = if is_unsafe {
+        written
+    } else {
+        written.corrected(is_old)
     };
 
     // If the number of votes is even, the last member loses its vote. That is a hidden one, if there is any.

@@ -1,4 +1,4 @@
-//! The Percona Operator for XtraDB Cluster: `pkg/apis/pxc/v1/pxc_types.go` and `pkg/pxc/statefulset.go`.
+//! The operator of Percona for Galera: `pkg/apis/pxc/v1/pxc_types.go` and `pkg/pxc/statefulset.go`.
 
 use policy::{Fact, Statement};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 //! It creates a budget only on request, and keeps the pods apart only if the user says so. Without `storage`, the data is in an `emptyDir`.
 
 use policy::{Fact, Statement};
-use serde_json::{Value, json};
+use serde_json::json;
 use workload::int_or_percent::{IntOrPercent, Rounding};
 use workload::{FieldError, Node};
 
@@ -32,6 +32,54 @@ struct Kind {
     program: &'static str,
     image: &'static str,
 }
+
+/// The fields that the model reads in `spec.vlstorage`.
+const LOGS: &[&str] = &[
+    "spec.vlstorage.affinity",
+    "spec.vlstorage.claimTemplates",
+    "spec.vlstorage.containers",
+    "spec.vlstorage.nodeSelector",
+    "spec.vlstorage.podDisruptionBudget",
+    "spec.vlstorage.podMetadata.labels",
+    "spec.vlstorage.replicaCount",
+    "spec.vlstorage.rollingUpdateStrategyBehavior",
+    "spec.vlstorage.schedulerName",
+    "spec.vlstorage.storage",
+    "spec.vlstorage.topologySpreadConstraints",
+    "spec.vlstorage.volumes",
+];
+
+/// The fields that the model reads in `spec.vmstorage`.
+const METRICS: &[&str] = &[
+    "spec.vmstorage.affinity",
+    "spec.vmstorage.claimTemplates",
+    "spec.vmstorage.containers",
+    "spec.vmstorage.nodeSelector",
+    "spec.vmstorage.podDisruptionBudget",
+    "spec.vmstorage.podMetadata.labels",
+    "spec.vmstorage.replicaCount",
+    "spec.vmstorage.rollingUpdateStrategyBehavior",
+    "spec.vmstorage.schedulerName",
+    "spec.vmstorage.storage",
+    "spec.vmstorage.topologySpreadConstraints",
+    "spec.vmstorage.volumes",
+];
+
+/// The fields that the model reads in `spec.storage`.
+const TRACES: &[&str] = &[
+    "spec.storage.affinity",
+    "spec.storage.claimTemplates",
+    "spec.storage.containers",
+    "spec.storage.nodeSelector",
+    "spec.storage.podDisruptionBudget",
+    "spec.storage.podMetadata.labels",
+    "spec.storage.replicaCount",
+    "spec.storage.rollingUpdateStrategyBehavior",
+    "spec.storage.schedulerName",
+    "spec.storage.storage",
+    "spec.storage.topologySpreadConstraints",
+    "spec.storage.volumes",
+];
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -85,60 +133,21 @@ pub(crate) fn models() -> Vec<Model> {
         single("VMSingle", "vmsingle", "victoria-metrics"),
         single("VTSingle", "vtsingle", "victoria-traces"),
         model("VLCluster", "spec.vlstorage", "vlstorage", "victoria-logs")
-            .reading(&[
-                "spec.vlstorage.affinity",
-                "spec.vlstorage.claimTemplates",
-                "spec.vlstorage.containers",
-                "spec.vlstorage.nodeSelector",
-                "spec.vlstorage.podDisruptionBudget",
-                "spec.vlstorage.podMetadata.labels",
-                "spec.vlstorage.replicaCount",
-                "spec.vlstorage.rollingUpdateStrategyBehavior",
-                "spec.vlstorage.schedulerName",
-                "spec.vlstorage.storage",
-                "spec.vlstorage.topologySpreadConstraints",
-                "spec.vlstorage.volumes",
-            ])
+            .reading(LOGS)
             .not_reading("spec.vlstorage.hpa", &[Fact::Running])
             .not_reading(
                 "spec.vlstorage.maintenanceInsertNodeIDs",
                 &[Fact::Tolerated],
             ),
         model("VMCluster", "spec.vmstorage", "vmstorage", "vmstorage")
-            .reading(&[
-                "spec.vmstorage.affinity",
-                "spec.vmstorage.claimTemplates",
-                "spec.vmstorage.containers",
-                "spec.vmstorage.nodeSelector",
-                "spec.vmstorage.podDisruptionBudget",
-                "spec.vmstorage.podMetadata.labels",
-                "spec.vmstorage.replicaCount",
-                "spec.vmstorage.rollingUpdateStrategyBehavior",
-                "spec.vmstorage.schedulerName",
-                "spec.vmstorage.storage",
-                "spec.vmstorage.topologySpreadConstraints",
-                "spec.vmstorage.volumes",
-            ])
+            .reading(METRICS)
             .not_reading("spec.vmstorage.hpa", &[Fact::Running])
             .not_reading(
                 "spec.vmstorage.maintenanceInsertNodeIDs",
                 &[Fact::Tolerated],
             ),
         model("VTCluster", "spec.storage", "vtstorage", "victoria-traces")
-            .reading(&[
-                "spec.storage.affinity",
-                "spec.storage.claimTemplates",
-                "spec.storage.containers",
-                "spec.storage.nodeSelector",
-                "spec.storage.podDisruptionBudget",
-                "spec.storage.podMetadata.labels",
-                "spec.storage.replicaCount",
-                "spec.storage.rollingUpdateStrategyBehavior",
-                "spec.storage.schedulerName",
-                "spec.storage.storage",
-                "spec.storage.topologySpreadConstraints",
-                "spec.storage.volumes",
-            ])
+            .reading(TRACES)
             .not_reading("spec.storage.hpa", &[Fact::Running])
             .not_reading("spec.storage.maintenanceInsertNodeIDs", &[Fact::Tolerated]),
     ]

@@ -99,3 +99,83 @@ fn the_advice_removes_its_findings_and_causes_no_others() {
         );
     }
 }
+
+/// Returns the fields of a custom resource that a text names.
+fn named_fields(text: &str) -> Vec<workload::Path> {
+    let words = text.split([' ', ',', ';', ':']);
+    let field = |word: &str| {
+        let steps = word
+            .split(['.', '['])
+            .map(|step| step.trim_end_matches(']'));
+        steps.fold(workload::Path::root(), |path, step| match step.parse() {
+            Ok(index) => path.index(index),
+            Err(_) => path.field(step),
+        })
+    };
+    words
+        .filter(|word| word.starts_with("spec."))
+        .map(field)
+        .collect()
+}
+
+#[test]
+fn advice_names_only_fields_that_the_model_declares() {
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../test-data/survives");
+    let cases = fs::read_dir(cases)
+        .unwrap()
+        .map(|file| file.unwrap().path());
+    let model =
+        |api_version: &str, kind: &str| operators::model(api_version.split('/').next()?, kind);
+
+    let (mut checked, mut undeclared) = (0, Vec::new());
+    for file in cases.filter(|file| file.is_file()).chain(manifests()) {
+        let (name, text) = (file.display().to_string(), fs::read(&file).unwrap());
+        let documents = manifest::parse(&name, &text).documents;
+        let has_model = |object: &Value| {
+            let text = |field: &str| object[field].as_str().unwrap_or_default();
+            model(text("apiVersion"), text("kind")).is_some()
+        };
+        if !documents.iter().any(|document| has_model(&document.value)) {
+            continue;
+        }
+
+        let input = Input {
+            name: name.clone(),
+            content: Content::Text(text),
+            folder: None,
+        };
+        let report = Checker::new().unwrap().mapping().check(&[input]);
+        let mut hold = |objects: &[&policy::ObjectRef], paths: Vec<workload::Path>| {
+            let models: Vec<_> = objects
+                .iter()
+                .filter_map(|it| model(&it.api_version, &it.kind))
+                .collect();
+            for path in paths.into_iter().filter(|_| !models.is_empty()) {
+                checked += 1;
+                if !models.iter().any(|model| model.declares(path)) {
+                    undeclared.push(format!("{name}: {path}"));
+                }
+            }
+        };
+
+        for finding in &report.diagnostics {
+            hold(&[&finding.object], named_fields(&finding.advice));
+            hold(
+                &[&finding.object],
+                finding.edits.iter().map(edit::Edit::path).collect(),
+            );
+        }
+        for system in &report.systems {
+            let objects: Vec<_> = system.objects.iter().map(|part| &part.object).collect();
+            for advice in system
+                .disruptions
+                .iter()
+                .flat_map(|row| row.advice_without_findings())
+            {
+                hold(&objects, named_fields(advice));
+            }
+        }
+    }
+    assert_eq!(undeclared, Vec::<String>::new());
+    assert!(checked > 100, "{checked}");
+}

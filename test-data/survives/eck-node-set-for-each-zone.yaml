@@ -1,0 +1,47 @@
+# Each of three node sets has one master, and a term that selects all of them.
+# verdict: search nodeFails survives
+apiVersion: elasticsearch.k8s.elastic.co/v1
+kind: Elasticsearch
+metadata: {name: search}
+spec:
+  version: 9.1.0
+  nodeSets:
+    - name: a
+      count: 1
+      podTemplate:
+        spec:
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                  - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [a]}]
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchLabels: {elasticsearch.k8s.elastic.co/cluster-name: search}}
+                  topologyKey: kubernetes.io/hostname
+    - name: b
+      count: 1
+      podTemplate:
+        spec:
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                  - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [b]}]
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchLabels: {elasticsearch.k8s.elastic.co/cluster-name: search}}
+                  topologyKey: kubernetes.io/hostname
+    - name: c
+      count: 1
+      podTemplate:
+        spec:
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                  - matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [c]}]
+            podAntiAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - labelSelector: {matchLabels: {elasticsearch.k8s.elastic.co/cluster-name: search}}
+                  topologyKey: kubernetes.io/hostname
