@@ -1,4 +1,5 @@
 # The only HAProxy pod has a budget with minAvailable 1.
+# says: through a single pod of haproxy
 # finding: error blocks-drains
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster

@@ -55,6 +55,8 @@ pub struct Created {
     pub only_prefers: bool,
     /// Whether the operator creates a `NetworkPolicy` that lets the members receive traffic from each other.
     pub admits_members: bool,
+    /// Whether the pods only pass requests on. The policies judge them, but they are no system.
+    pub is_proxy: bool,
     /// Whether Kubernetes updates the pods, and not the operator.
     pub is_rolled_by_kubernetes: bool,
     /// The number of members that vote, if not all do.
@@ -342,6 +344,7 @@ pub(crate) fn new(
         checks_count: false,
         only_prefers: false,
         admits_members: false,
+        is_proxy: false,
         is_rolled_by_kubernetes: false,
         voters: None,
         statements: Vec::new(),

@@ -1,6 +1,5 @@
 //! The common parts of the operators of Percona. They require different nodes, and allow one eviction at a time.
 
-use policy::Fact;
 use serde_json::{Value, json};
 use workload::edit::Edit;
 use workload::{FieldError, Node};
@@ -17,18 +16,6 @@ pub(crate) const KEYS: [&str; 2] = [ZONE, "topology.kubernetes.io/region"];
 pub(crate) const OLD_KEYS: [&str; 2] = [
     "failure-domain.beta.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/region",
-];
-
-/// The facts about proxies and routers.
-const OF_PROXIES: &[(Fact, &str)] = &[
-    (Fact::OneCluster, "each proxy works by itself"),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the proxy answers",
-    ),
-    (Fact::Data, "a proxy keeps no data"),
-    (Fact::Rejoins, "a new proxy finds the database"),
-    (Fact::Restarts, "each proxy starts by itself"),
 ];
 
 /// Returns whether `spec.crVersion` is below 1.`minor`. Without it, the version is that of the operator.
@@ -151,13 +138,11 @@ impl Component<'_> {
     ) -> Result<[Created; 2], FieldError> {
         let size = self.size;
         let [budget, pods] = self.create(cluster, part)?;
-        let pods = pods
-            .annotate(QUORUM, "none")
-            .shows_all(OF_PROXIES)
-            .rolls_as_stateful_set();
+        let mut pods = pods.annotate(QUORUM, "none");
+        pods.is_proxy = true;
         Ok([
             budget.unless_alone(&part.get("podDisruptionBudget")?, size),
-            pods.takes_over(size, "the other proxies take the requests"),
+            pods,
         ])
     }
 }

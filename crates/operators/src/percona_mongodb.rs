@@ -133,7 +133,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     if routers.is_present() {
         let name = format!("{}-mongos", cluster.text_at("metadata.name")?);
         let written = count(&routers, "size", 0)?;
-        let size = if is_unsafe(cluster, "mongosSize")? {
+        let size = if is_unsafe(cluster, "mongosSize")? || !is_before(cluster, 16)? {
             written
         } else {
             written.max(2)
@@ -144,14 +144,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
             container: json!({ "name": "mongos", "image": "mongos" }),
             ..component(cluster, "mongos", size)?
         };
-        let [budget, mut pods] = routing.create_proxies(cluster, &routers)?;
-        if size != written && !is_before(cluster, 16)? {
-            let edit = Edit::set(routers.path().field("size"), size);
-            let reason =
-                format!("the operator needs 2 pods of mongos or more, and the size is {written}");
-            pods = pods.refused(edit.path(), reason, instruction(&edit), vec![edit]);
-        }
-        created.extend([budget, pods]);
+        created.extend(routing.create_proxies(cluster, &routers)?);
     }
     Ok(created)
 }

@@ -1,9 +1,9 @@
 //! The operator of Percona for Galera: `pkg/apis/pxc/v1/pxc_types.go` and `pkg/pxc/statefulset.go`.
 
-use policy::{Fact, Statement};
+use policy::{Disruption, Fact, Statement};
 use serde_json::{Value, json};
 use workload::edit::Edit;
-use workload::{FieldError, Node};
+use workload::{FieldError, Node, Path};
 
 use crate::created::{Created, count};
 use crate::model::{Model, Operator, PLACEMENT, Summary};
@@ -81,7 +81,7 @@ pub(crate) fn models() -> Vec<Model> {
 
 /// Returns what the operator creates from a `PerconaXtraDBCluster`.
 fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let mut created = Vec::from(members(cluster)?);
+    let ([budget, mut members], mut proxies) = (members(cluster)?, Vec::new());
     for name in ["haproxy", "proxysql"] {
         let part = cluster.get("spec")?.get(name)?;
         if part.boolean_at("enabled")? == Some(true) {
@@ -90,10 +90,27 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
             let [budget, pods] = component(cluster, name, size)?.create_proxies(cluster, &part)?;
             let reason =
                 format!("the operator needs 2 pods of {name} or more, and the size is {written}");
-            created.extend([budget, refuse_size(pods, cluster, &part, size, &reason)?]);
+            proxies.extend([budget, refuse_size(pods, cluster, &part, size, &reason)?]);
+            if size == 1 {
+                members = members.state(only_proxy(name, part.get("size")?.path()));
+            }
         }
     }
-    Ok(created)
+    Ok([budget, members].into_iter().chain(proxies).collect())
+}
+
+/// Returns the statement that all clients depend on the one pod of a proxy. `size` is the number of its pods.
+fn only_proxy(name: &str, size: Path) -> Statement {
+    let reason = format!("clients reach the members through a single pod of {name}");
+    let during = &[
+        Disruption::NodeFails,
+        Disruption::ZoneFails,
+        Disruption::Drain,
+        Disruption::Update,
+    ];
+    Statement::at_risk(Fact::Running, reason, format!("set {size} to 2"))
+        .during(during)
+        .at(size)
 }
 
 /// Returns the budget and the StatefulSet of the members of Galera.

@@ -7,8 +7,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use quorate::config::Config;
 use quorate::input::{Content, Input};
-use quorate::report::human;
+use quorate::report::{human, map};
 use quorate::{Checker, Diagnostic, Report};
 use serde_json::Value;
 use workload::edit;
@@ -127,6 +128,7 @@ fn advice_names_only_fields_that_the_model_declares() {
     let model =
         |api_version: &str, kind: &str| operators::model(api_version.split('/').next()?, kind);
 
+    let checker = Checker::mapping(&Config::default()).unwrap();
     let (mut checked, mut undeclared) = (0, Vec::new());
     for file in cases.filter(|file| file.is_file()).chain(manifests()) {
         let (name, text) = (file.display().to_string(), fs::read(&file).unwrap());
@@ -144,7 +146,7 @@ fn advice_names_only_fields_that_the_model_declares() {
             content: Content::Text(text),
             folder: None,
         };
-        let report = Checker::new().unwrap().mapping().check(&[input]);
+        let report = checker.check(&[input]);
         let mut hold = |objects: &[&policy::ObjectRef], paths: Vec<workload::Path>| {
             let models: Vec<_> = objects
                 .iter()
@@ -165,15 +167,30 @@ fn advice_names_only_fields_that_the_model_declares() {
                 finding.edits.iter().map(edit::Edit::path).collect(),
             );
         }
-        for system in &report.systems {
-            let objects: Vec<_> = system.objects.iter().map(|part| &part.object).collect();
-            for advice in system
-                .disruptions
+
+        // The advice of the map is only in its text.
+        let mut text = Vec::new();
+        map::write_with_evidence(&report, false, &mut text).unwrap();
+        let text = String::from_utf8(text).unwrap();
+        let fixes = text
+            .lines()
+            .filter_map(|line| line.trim().strip_prefix("fix: "));
+        let is_reported = |fix: &&str| {
+            report
+                .diagnostics
                 .iter()
-                .flat_map(|row| row.advice_without_findings())
-            {
-                hold(&objects, named_fields(advice));
-            }
+                .any(|it| fix.starts_with(&it.advice))
+        };
+        let parts = report.systems.iter().flat_map(|system| &system.objects);
+        let objects: Vec<_> = parts.map(|part| &part.object).collect();
+        if objects.iter().all(|object| object.kind != "StatefulSet") {
+            hold(
+                &objects,
+                fixes
+                    .filter(|fix| !is_reported(fix))
+                    .flat_map(named_fields)
+                    .collect(),
+            );
         }
     }
     assert_eq!(undeclared, Vec::<String>::new());

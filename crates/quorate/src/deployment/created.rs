@@ -135,10 +135,10 @@ pub(crate) fn add(
 
     for (position, budget) in objects.iter().enumerate().filter(|(_, it)| is_budget(it)) {
         let owner = operators::owner_of_budget(&values[position]);
-        if owner.is_some_and(|owner| modelled.contains(&(namespace(budget), owner))) {
-            // The budgets of the model stand for all that the operator has, whatever their names are.
-            Arc::make_mut(&mut values[position])["spec"] = serde_json::json!({});
-            all.existing.insert(position);
+        let is_modelled = owner.is_some_and(|owner| modelled.contains(&(namespace(budget), owner)));
+        if is_modelled && all.existing.insert(position) {
+            // The budgets of the model stand for all that the operator has. No policy looks up an object of this group.
+            Arc::make_mut(&mut values[position])["apiVersion"] = "replaced.quorate.dev/v1".into();
         }
     }
 

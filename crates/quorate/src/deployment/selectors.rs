@@ -50,7 +50,9 @@ pub(super) fn decide(
 
         let budgets = written.iter().filter(|at| is_budget(&objects[**at]));
         let budgets = budgets.filter_map(|at| Some((*at, selector(&values[*at])?)));
-        let (in_use, idle): (Vec<_>, Vec<_>) = budgets.partition(|(_, it)| selects_pods(it));
+        let (in_use, idle): (Vec<_>, Vec<_>) = budgets.partition(|(at, selector)| {
+            selects_pods(selector) || operators::owner_of_budget(&values[*at]).is_some()
+        });
         let of_operators = others.iter().filter_map(|other| selector(&other.object));
         let in_use: Vec<Selector> = in_use
             .into_iter()

@@ -111,8 +111,9 @@ fn has_members(applied: &Applied, position: usize) -> bool {
     }
 
     let value = applied.value(position);
-    // Operators also have sets for members that the user does not want, such as arbiters.
-    let is_empty = applied.created.get(position).is_some() && value["spec"]["replicas"] == 0;
+    // Operators also have sets for members that the user does not want, such as arbiters, and for proxies.
+    let created = applied.created.get(position);
+    let is_empty = created.is_some_and(|(_, set)| set.is_proxy || value["spec"]["replicas"] == 0);
     // This scope leaves out Deployments that run no system of the catalogue, which are most.
     let scope = if kind.1 == DEPLOYMENTS.kind {
         Scope::Stateful

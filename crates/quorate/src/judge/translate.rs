@@ -19,6 +19,7 @@ use serde_json::Value;
 use sources::Object;
 use workload::edit::{Edit, instruction};
 use workload::path::Segment;
+use workload::selector::{Answer, Selector};
 use workload::{Node, Path};
 
 use crate::deployment::applied::Applied;
@@ -161,8 +162,10 @@ fn as_written(
     {
         return None;
     }
-    if let Some(voters) = concerned.find_map(|it| it.voters)
-        && (MAJORITY.contains(&finding.code) || finding.together.is_some())
+    if (MAJORITY.contains(&finding.code) || finding.together.is_some())
+        && let Some(voters) = concerned
+            .find_map(|it| it.voters)
+            .or_else(|| selected_voters(applied, target?))
     {
         finding.why = format!(
             "only {voters} members vote, and {} of these must run",
@@ -187,6 +190,22 @@ fn as_written(
         },
     };
     Some((created.source(judged), finding))
+}
+
+/// Returns the number of voters among the pods of an operator that the budget at `position` selects, if not all of them vote.
+fn selected_voters(applied: &Applied, position: usize) -> Option<i64> {
+    let namespace = &applied.identities[position].namespace;
+    applied.created.positions().find_map(|at| {
+        let (_, set) = applied.created.get(at)?;
+        let voters = set
+            .voters
+            .filter(|_| applied.identities[at].namespace == *namespace)?;
+        let selector = Node::root(applied.value(position))
+            .dig("spec.selector")
+            .ok()?;
+        let selects = Selector::read(&selector).ok()?.matches(&set.labels()) == Answer::Yes;
+        (selects && applied.identities[position].kind == DISRUPTION_BUDGETS.kind).then_some(voters)
+    })
 }
 
 /// Returns the owner of the object at `position`, if it is a budget that an operator has written.
