@@ -7,10 +7,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use quorate::config::Config;
 use quorate::input::{Content, Input};
 use quorate::report::{human, map};
-use quorate::{Checker, Diagnostic, Report};
+use quorate::{Checker, Config, Diagnostic, Report};
 use serde_json::Value;
 use workload::edit;
 

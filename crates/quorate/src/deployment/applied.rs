@@ -175,9 +175,13 @@ impl Applied {
     pub(crate) fn resource(&self, position: usize, is_in_parent: bool) -> usize {
         let parent = self.created.get(position).filter(|_| is_in_parent);
         let parent = parent.and_then(|(_, created)| {
-            self.find(&ObjectRef {
-                namespace: self.identities[position].namespace.clone(),
-                ..created.parent.clone()?
+            // The cluster takes a custom resource without a namespace and without its definition for a cluster-wide one.
+            let mut namespaces = [self.identities[position].namespace.clone(), None].into_iter();
+            namespaces.find_map(|namespace| {
+                self.find(&ObjectRef {
+                    namespace,
+                    ..created.parent.clone()?
+                })
             })
         });
         parent.unwrap_or_else(|| self.created.source(position))
