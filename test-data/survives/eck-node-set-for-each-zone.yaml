@@ -1,5 +1,5 @@
 # Each of three node sets has one master, and a term that selects all of them.
-# verdict: search nodeFails survives
+# verdict: search nodeFails,zoneFails survives
 apiVersion: elasticsearch.k8s.elastic.co/v1
 kind: Elasticsearch
 metadata: {name: search}

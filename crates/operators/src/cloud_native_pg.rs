@@ -155,9 +155,19 @@ fn keep_apart(
             return Ok(pods);
         }
     }
+    // The stand-in would hide such a constraint.
+    if pods.constraints().any(|it| {
+        it.contains_key("minDomains") && it.get("topologyKey").is_some_and(|key| key == HOST)
+    }) {
+        return Ok(pods);
+    }
+
     pods.require_apart(labels, HOST);
     pods.only_prefers = true;
-    let text = format!("set {} to required", kind.path());
+    let mut text = format!("set {} to required", kind.path());
+    if let Some(key) = key.string()?.filter(|key| !["", HOST].contains(key)) {
+        text = format!("if the nodes have a value of {key} for each instance, {text}");
+    }
     Ok(pods.advise(&[ONLY_PREFERRED], Edit::set(kind.path(), "required"), text))
 }
 

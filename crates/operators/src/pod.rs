@@ -6,7 +6,7 @@ use workload::{FieldError, Node};
 
 use crate::advice::Advice;
 use crate::codes::HEAP_WITHOUT_ROOM;
-use crate::created::{Created, merge};
+use crate::created::{Created, ZONE, merge};
 use crate::facts::Doubt;
 
 /// The facts that the command of a container can change.
@@ -119,6 +119,32 @@ impl Created {
             .into_iter()
             .flatten()
             .filter_map(Value::as_object_mut)
+    }
+
+    /// Returns the zone that all pods must run in, if their `nodeSelector`, or the only term of their node affinity, names one.
+    pub fn zone(&self) -> Option<&str> {
+        let pod = &self.object["spec"]["template"]["spec"];
+        let terms = &pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+            ["nodeSelectorTerms"];
+        let by_affinity = || {
+            let [term] = terms.as_array()?.as_slice() else {
+                return None;
+            };
+            let mut conditions = term["matchExpressions"].as_array()?.iter();
+            let condition = conditions.find(|it| it["key"] == ZONE && it["operator"] == "In")?;
+            let [zone] = condition["values"].as_array()?.as_slice() else {
+                return None;
+            };
+            zone.as_str()
+        };
+        // Another scheduler may ignore both.
+        let is_obeyed = pod["schedulerName"]
+            .as_str()
+            .is_none_or(|name| name == "default-scheduler");
+        pod["nodeSelector"][ZONE]
+            .as_str()
+            .or_else(by_affinity)
+            .filter(|_| is_obeyed)
     }
 
     /// Gives the pods a label.

@@ -1,5 +1,7 @@
 //! The statements about the pods of an operator: those of its model, and those of the policies that the model has the fields for.
 
+use std::collections::BTreeMap;
+
 use operators::Created;
 use operators::codes::MAY_LOSE_QUORUM;
 use policy::fact::State;
@@ -120,4 +122,42 @@ fn placement(set: &Created, members: i64, mut statement: Statement) -> Statement
         return statement;
     }
     statement.improved_by(set.advice_to_separate(fact))
+}
+
+/// States the zones of an ensemble whose StatefulSets each run in one zone, as with a node pool for each. The policy looks at one
+/// StatefulSet at a time. Sets in different zones share no node either, so sets of one member need no anti-affinity.
+pub(super) fn zones_of_sets(
+    applied: &Applied,
+    workloads: &[usize],
+    statements: &mut Vec<(usize, Statement)>,
+) {
+    let [first, _, ..] = *workloads else { return };
+    let mut zones: BTreeMap<&str, i64> = BTreeMap::new();
+    for &position in workloads {
+        let Some((_, set)) = applied.created.get(position) else {
+            return;
+        };
+        let Some(zone) = set.zone() else { return };
+        *zones.entry(zone).or_default() += set.object["spec"]["replicas"].as_i64().unwrap_or(1);
+    }
+
+    let most = zones.values().copied().max().unwrap_or(0);
+    let mut replace = |statement: Statement| {
+        statements.retain(|(_, known)| known.fact != statement.fact);
+        statements.push((first, statement));
+    };
+    let reason = format!(
+        "each part of the system is bound to a zone, and a zone has up to {most} of the members"
+    );
+    replace(
+        Statement::number(Fact::PerZone, most, reason)
+            .improved_by("bind the same number of members to each of 3 zones"),
+    );
+    if most == 1 {
+        replace(Statement::number(
+            Fact::PerNode,
+            1,
+            "each member has a zone of its own",
+        ));
+    }
 }

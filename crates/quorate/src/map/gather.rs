@@ -165,6 +165,7 @@ impl Gatherer<'_> {
                 .map(|it| created::of_budget(self.applied, it));
             all.extend(own.map(|statement| (workload, statement)));
         }
+        created::zones_of_sets(self.applied, &system.workloads, &mut all);
         created::doubt(self.applied, &system.workloads, &mut all);
 
         all.extend(around::statements(
