@@ -6,23 +6,21 @@
 //! Some operators create pods without a StatefulSet. A StatefulSet with the same pods stands for them.
 
 mod advice;
-mod argo_events;
 mod ceph;
+mod clickhouse;
 mod cloud_native_pg;
 pub mod codes;
 pub mod copies;
 mod created;
-mod dragonfly;
+mod declarations;
+mod declared;
 mod elasticsearch;
-mod etcd;
 mod facts;
 mod kafka;
 mod keda;
 mod labels;
-mod mariadb;
 pub mod model;
 mod mongodb;
-mod mysql;
 mod not_judged;
 mod opensearch;
 mod owner;
@@ -30,12 +28,9 @@ mod percona;
 mod percona_mongodb;
 mod percona_xtradb;
 mod pod;
-mod postgresql;
 mod prometheus;
-mod rabbitmq;
-mod simple;
+mod steps;
 mod victoriametrics;
-mod zookeeper;
 
 use std::sync::LazyLock;
 
@@ -54,7 +49,9 @@ pub use owner::owner_of_budget;
 static MODELS: LazyLock<Vec<Model>> = LazyLock::new(|| {
     let modules = [
         ceph::models,
+        clickhouse::models,
         cloud_native_pg::models,
+        declarations::models,
         elasticsearch::models,
         kafka::models,
         keda::models,
@@ -63,7 +60,6 @@ static MODELS: LazyLock<Vec<Model>> = LazyLock::new(|| {
         percona_mongodb::models,
         percona_xtradb::models,
         prometheus::models,
-        simple::models,
         victoriametrics::models,
     ];
     modules.into_iter().flat_map(|models| models()).collect()
@@ -96,7 +92,7 @@ pub fn is_system(group: &str, kind: &str) -> bool {
 
 /// Returns whether an object of Kubernetes configures an operator, so that [`create`] needs it.
 pub fn is_configuration(object: &Value) -> bool {
-    kafka::creates_no_budgets(object)
+    kafka::creates_no_budgets(object) || declarations::is_configuration(object)
 }
 
 /// Returns what an operator creates from `resource`: first the budgets, then the StatefulSets. `others` are the custom resources

@@ -80,6 +80,7 @@ pub(crate) fn add(
     let builtin: HashMap<_, _> = builtin
         .map(|(position, object)| (key(object), position))
         .collect();
+    let owned = owned_workloads(objects, values);
     let (mut added, mut modelled) = (Vec::new(), HashSet::new());
     for (position, object) in objects
         .iter()
@@ -100,7 +101,7 @@ pub(crate) fn add(
             let existing = builtin
                 .get(&key(&new))
                 .filter(|_| new.identity.kind == "StatefulSet");
-            existing.is_some_and(|existing| !is_owned_by(&values[*existing], &object.identity))
+            existing.is_some_and(|existing| !is_export(&values[*existing], created, object))
         };
         if created.iter().any(is_taken)
             && let Ok(name) = Node::root(&values[position]).dig("metadata.name")
@@ -108,6 +109,14 @@ pub(crate) fn add(
             // Examples show a system with an operator beside the same one without.
             let problem =
                 "a StatefulSet in the manifests has the name of the one that the operator creates";
+            all.unreadable
+                .push((position, FieldError::new(&name, problem)));
+            continue;
+        }
+        if has_other_names(&created, object, &owned)
+            && let Ok(name) = Node::root(&values[position]).dig("metadata.name")
+        {
+            let problem = "the input has the workloads that the operator has created, and these are judged instead";
             all.unreadable
                 .push((position, FieldError::new(&name, problem)));
             continue;
@@ -120,8 +129,7 @@ pub(crate) fn add(
             if let Some(existing) = builtin.get(&key(&new)) {
                 let value = &values[*existing];
                 let owner = operators::owner_of_budget(value);
-                if !is_owned_by(value, &object.identity) && owner != Some(object.identity.spoken())
-                {
+                if !is_export(value, &created, object) && owner != Some(object.identity.spoken()) {
                     // The user wrote an object of this name, and the operator does not replace it.
                     continue;
                 }
@@ -256,6 +264,52 @@ fn object_of(created: &Value, resource: &Object) -> Object {
     };
     // The cluster has the value of a created object.
     resource.creates(identity, Arc::default())
+}
+
+/// Returns whether `existing` is the object that the operator of `resource` has made of `created`.
+fn is_export(existing: &Value, created: &Created, resource: &Object) -> bool {
+    // Some operators name no owner, or one between. Only an object from a cluster has a `uid`.
+    let is_from_cluster = !existing["metadata"]["uid"].is_null();
+    is_owned_by(existing, &resource.identity) || is_from_cluster && has_pods_of(existing, created)
+}
+
+/// Returns whether the selector of the StatefulSet `created` matches the pods of `workload`.
+fn has_pods_of(workload: &Value, created: &Created) -> bool {
+    let labels = &workload["spec"]["template"]["metadata"]["labels"];
+    let selector = created.object["spec"]["selector"]["matchLabels"].as_object();
+    created.is_set()
+        && selector.is_some_and(|all| all.iter().all(|(key, value)| labels[key] == *value))
+}
+
+/// The workloads of the inputs, by their namespace and the name of their owner.
+type Owned<'a> = HashMap<(&'a str, &'a str), Vec<&'a Value>>;
+
+fn owned_workloads<'a>(objects: &'a [Arc<Object>], values: &'a [Arc<Value>]) -> Owned<'a> {
+    let mut owned = Owned::new();
+    for (object, value) in objects.iter().zip(values) {
+        if ["StatefulSet", "Deployment"].contains(&object.identity.kind.as_str())
+            && let Some(owner) = value["metadata"]["ownerReferences"][0]["name"].as_str()
+        {
+            let workloads = owned.entry((namespace(object), owner)).or_default();
+            workloads.push(value);
+        }
+    }
+    owned
+}
+
+/// Returns whether the inputs have the pods of a created StatefulSet in a workload with another name or kind. They would count twice.
+fn has_other_names(created: &[Created], resource: &Object, owned: &Owned<'_>) -> bool {
+    let name = resource.identity.name.as_deref().unwrap_or_default();
+    let workloads = owned.get(&(namespace(resource), name));
+    workloads.into_iter().flatten().any(|workload| {
+        let is_same = |set: &Created| {
+            set.object["kind"] == workload["kind"]
+                && set.object["metadata"]["name"] == workload["metadata"]["name"]
+        };
+        is_owned_by(workload, &resource.identity)
+            && created.iter().any(|set| has_pods_of(workload, set))
+            && !created.iter().any(is_same)
+    })
 }
 
 fn is_owned_by(object: &Value, resource: &ObjectRef) -> bool {

@@ -301,10 +301,14 @@ impl Title {
 
 pub(super) fn title(system: &System) -> Title {
     let known = SYSTEMS.iter().find(|known| Some(known.id) == system.system);
-    let kind = known.map_or_else(
-        || "not recognised".to_owned(),
-        |known| known.name.to_owned(),
-    );
+    // The catalogue lacks some systems whose operator has a model.
+    let operator = || {
+        let object = &system.objects.first()?.object;
+        let (group, _) = object.api_version.split_once('/')?;
+        Some(operators::model(group, &object.kind)?.operator.name)
+    };
+    let kind = known.map(|known| known.name).or_else(operator);
+    let kind = kind.unwrap_or("not recognised").to_owned();
     let environment = system
         .environment
         .as_ref()

@@ -6,8 +6,8 @@ apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: { name: consul }
 ---
-apiVersion: cassandra.datastax.com/v1beta1
-kind: CassandraDatacenter
+apiVersion: couchbase.com/v2
+kind: CouchbaseCluster
 metadata: { name: dc1 }
 ---
 apiVersion: rabbitmq.com/v1beta1

@@ -1,0 +1,406 @@
+//! The `ClickHouse` operator of Altinity, read from the normalizers in `pkg/model/chi` and `pkg/model/chk`, and from `pkg/model/common`.
+//!
+//! Each host has a StatefulSet. One StatefulSet stands for the hosts of a shard, which have the same data.
+
+use policy::{Fact, Statement};
+use serde_json::{Value, json};
+use workload::edit::{Edit, instruction};
+use workload::{FieldError, Node, Path};
+
+use crate::advice::Advice;
+use crate::codes::{
+    BLOCKS_DRAINS, EVEN_MEMBERS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM, NO_ANTI_AFFINITY,
+    TOO_FEW_MEMBERS, ZONE_MAJORITY,
+};
+use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR, OPERATED, PROBE};
+use crate::facts::Doubt;
+use crate::model::{Model, Operator, PLACEMENT, Summary, Unread};
+
+/// The number of shards, and of replicas, up to which Quorate follows a layout.
+const MAX_COUNT: usize = 256;
+
+/// The differences between the servers and Keeper.
+struct Product {
+    group: &'static str,
+    kind: &'static str,
+    /// The start of the names of its objects, and the label with the name of the custom resource.
+    short: &'static str,
+    image: &'static str,
+    /// The folder of its data.
+    data: &'static str,
+    votes: bool,
+}
+
+const SERVER: Product = Product {
+    group: "clickhouse.altinity.com",
+    kind: "ClickHouseInstallation",
+    short: "chi",
+    image: "clickhouse/clickhouse-server",
+    data: "/var/lib/clickhouse",
+    votes: false,
+};
+
+const KEEPER: Product = Product {
+    group: "clickhouse-keeper.altinity.com",
+    kind: "ClickHouseKeeperInstallation",
+    short: "chk",
+    image: "clickhouse/clickhouse-keeper",
+    data: "/var/lib/clickhouse-keeper",
+    votes: true,
+};
+
+pub(crate) fn models() -> Vec<Model> {
+    let model = |product: &'static Product| Model {
+        operator: Operator {
+            name: "Altinity ClickHouse Operator",
+            repository: "https://github.com/Altinity/clickhouse-operator",
+            version: "50e8d0490",
+        },
+        group: product.group,
+        kind: product.kind,
+        summary: Summary {
+            members: "`spec.configuration.clusters[].layout`",
+            budget: "one eviction at a time in each cluster",
+            apart: "only with `podDistribution` in the pod template",
+            storage: "**the container**, unless a claim template is used",
+        },
+        reads: vec![
+            "spec.configuration",
+            "spec.defaults",
+            "spec.templates",
+            "spec.stop",
+        ],
+        unread: vec![
+            Unread::new(
+                "spec.useTemplates",
+                &[Fact::PerNode, Fact::PerZone, Fact::Data, Fact::Readiness],
+            ),
+            Unread::new("spec.troubleshoot", PROBE),
+        ],
+        create: Box::new(|resource, _| create(product, resource)),
+    };
+    vec![model(&SERVER), model(&KEEPER)]
+}
+
+/// Returns whether a switch is on. The operator accepts many spellings.
+fn switch(field: &Node<'_>) -> Option<bool> {
+    let text = field.value()?.to_string().to_lowercase();
+    Some(["1", "true", "yes", "on", "enable", "enabled"].contains(&text.trim_matches('"')))
+}
+
+fn create(product: &Product, resource: &Node<'_>) -> Result<Vec<Created>, FieldError> {
+    if switch(&resource.dig("spec.stop")?) == Some(true) {
+        return Ok(Vec::new());
+    }
+    let list = resource.dig("spec.configuration.clusters")?;
+    let (mut clusters, only) = (list.items()?, json!({ "name": "cluster" }));
+    if clusters.is_empty() {
+        clusters.push(Node::at(&only, list.path().index(0)));
+    }
+
+    let (mut budgets, mut sets) = (Vec::new(), Vec::new());
+    for cluster in &clusters {
+        let (own, cluster_name) = (resource.text_at("metadata.name")?, cluster.text_at("name")?);
+        let name = format!("{}-{own}-{cluster_name}", product.short);
+        let label = |key: &str| format!("{}/{key}", product.group);
+        let selector = json!({ label(product.short): own, label("cluster"): cluster_name });
+
+        if switch(&cluster.get("pdbManaged")?) != Some(false) {
+            let limit = json!({ "maxUnavailable": count(cluster, "pdbMaxUnavailable", 1)? });
+            let field = cluster.get("pdbMaxUnavailable")?.path();
+            let mut created = budget(resource, &name, &selector, &limit, (cluster, &[]))?;
+            created.trace(Path::fields("spec.maxUnavailable"), field);
+            let codes = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
+            budgets.push(created.advise(codes, Edit::set(field, 1), format!("set {field} to 1")));
+        }
+
+        for shard in shards(resource, cluster)? {
+            let mut selector = selector.clone();
+            selector[label("shard")] = shard.name.as_str().into();
+            let pods = Pods {
+                name: format!("{name}-{}", shard.name),
+                selector,
+                labels: json!({ label("app"): "chop" }),
+                container: json!({ "name": "main", "image": product.image }),
+                defaults: json!({}),
+                fields: &[],
+            };
+            let set = place(pods.create(resource, cluster)?, resource, &shard)?;
+            let set = store(set, product, resource, &shard)?;
+            sets.push(replicate(set, product, (resource, cluster), &shard)?);
+        }
+    }
+    budgets.append(&mut sets);
+    Ok(budgets)
+}
+
+/// The hosts that have the same data.
+struct Shard<'a> {
+    name: String,
+    /// The field with their number.
+    size: Path,
+    hosts: Vec<Host<'a>>,
+}
+
+/// The templates of one pod.
+struct Host<'a> {
+    /// Its item of `spec.templates.podTemplates`.
+    pod: Option<Node<'a>>,
+    /// The name of the claim template for its data.
+    claim: Option<&'a str>,
+}
+
+/// Returns the shards of a cluster. Counts and lists raise each other.
+fn shards<'a>(resource: &Node<'a>, cluster: &Node<'a>) -> Result<Vec<Shard<'a>>, FieldError> {
+    let layout = cluster.get("layout")?;
+    let (shards, replicas) = (layout.items_at("shards")?, layout.items_at("replicas")?);
+    let size = |part: &Node<'_>, number, list| {
+        let number = usize::try_from(count(part, number, 0)?).unwrap_or_default();
+        let size = number.max(part.items_at(list)?.len());
+        if size > MAX_COUNT {
+            return Err(FieldError::new(
+                part,
+                &format!("Quorate reads at most {MAX_COUNT} shards and replicas"),
+            ));
+        }
+        Ok(size)
+    };
+    let largest = |parts: &[Node<'_>], number, list| {
+        let mut all = parts.iter().chain([&layout]);
+        all.try_fold(1, |most, part| {
+            Ok::<_, FieldError>(size(part, number, list)?.max(most))
+        })
+    };
+    let usual_replicas = largest(&shards, "replicasCount", "replicas")?;
+
+    let mut all = Vec::new();
+    for index in 0..largest(&replicas, "shardsCount", "shards")? {
+        let shard = shards.get(index);
+        let own = shard
+            .map(|shard| size(shard, "replicasCount", "replicas"))
+            .transpose()?;
+        let own = own.filter(|own| *own > 0);
+        let listed = shard
+            .map(|shard| shard.items_at("replicas"))
+            .transpose()?
+            .unwrap_or_default();
+
+        let mut hosts = Vec::new();
+        for position in 0..own.unwrap_or(usual_replicas) {
+            let replica = replicas.get(position);
+            let in_replica = replica
+                .map(|replica| replica.items_at("shards"))
+                .transpose()?
+                .unwrap_or_default();
+            let defaults = resource.dig("spec.defaults")?;
+            let above = if shards.is_empty() { replica } else { shard };
+            let levels = [
+                listed.get(position),
+                in_replica.get(index),
+                above,
+                Some(cluster),
+                Some(&defaults),
+            ];
+            hosts.push(host(resource, &levels)?);
+        }
+
+        let name = shard
+            .map(|shard| shard.string_at("name"))
+            .transpose()?
+            .flatten();
+        all.push(Shard {
+            name: name.map_or_else(|| index.to_string(), str::to_owned),
+            size: own
+                .and(shard)
+                .unwrap_or(&layout)
+                .path()
+                .field("replicasCount"),
+            hosts,
+        });
+    }
+    Ok(all)
+}
+
+/// Returns the templates of a host. The first of `levels` that names one counts.
+fn host<'a>(resource: &Node<'a>, levels: &[Option<&Node<'a>>]) -> Result<Host<'a>, FieldError> {
+    let named = |field| {
+        let mut levels = levels.iter().flatten();
+        levels.find_map(|level| {
+            level
+                .value_at(field)?
+                .as_str()
+                .filter(|name| !name.is_empty())
+        })
+    };
+    let name = named("templates.podTemplate");
+    let mut pods = resource
+        .items_at("spec.templates.podTemplates")?
+        .into_iter();
+    Ok(Host {
+        pod: pods
+            .find(|pod| name.is_some() && pod.value_at("name").and_then(Value::as_str) == name),
+        claim: named("templates.dataVolumeClaimTemplate")
+            .or_else(|| named("templates.volumeClaimTemplate")),
+    })
+}
+
+/// Adds the number of the hosts, and the rules for their nodes.
+fn place(mut set: Created, resource: &Node<'_>, shard: &Shard<'_>) -> Result<Created, FieldError> {
+    set.object["spec"]["replicas"] = shard.hosts.len().into();
+    set.trace(Path::fields("spec.replicas"), shard.size);
+
+    let templates = resource.dig("spec.templates.podTemplates")?.path();
+    let mut pods = shard.hosts.iter().map(|host| host.pod.as_ref());
+    let first = pods.next().flatten();
+    if pods.any(|pod| pod.map(Node::path) != first.map(Node::path)) {
+        let reason = "the replicas of a shard have different pod templates, and Quorate does not compare them";
+        return Ok(set.doubt(PLACEMENT, templates, reason));
+    }
+    let Some(pod) = first else {
+        let fix = |key| {
+            format!(
+                "add a pod template with podDistribution: [{{type: ShardAntiAffinity, topologyKey: {key}}}], and name it in spec.defaults.templates.podTemplate"
+            )
+        };
+        return Ok(set
+            .with_advice(Advice::new(&[NO_ANTI_AFFINITY], templates, fix(HOST)))
+            .with_advice(Advice::new(&[ZONE_MAJORITY], templates, fix(ZONE))));
+    };
+
+    let fields = [
+        (LABELS, "metadata.labels"),
+        (AFFINITY, "spec.affinity"),
+        (SPREAD, "spec.topologySpreadConstraints"),
+        (NODE_SELECTOR, "spec.nodeSelector"),
+    ];
+    set.copy(pod, &fields)?;
+    let mut unread = vec![
+        (pod.get("distribution")?, PLACEMENT),
+        (pod.get("zone")?, &[Fact::PerZone]),
+    ];
+    for rule in pod.items_at("podDistribution")? {
+        match (rule.text_at("type")?, rule.text_at("scope")?) {
+            ("MaxNumberPerNode", _) | (_, "Replica") => unread.push((rule, PLACEMENT)),
+            ("ClickHouseAntiAffinity" | "ShardAntiAffinity" | "CircularReplication", _) => {
+                set.keep_members_apart(rule.string_at("topologyKey")?.unwrap_or(HOST));
+            }
+            _ => {}
+        }
+    }
+    for container in pod.items_at("spec.containers")?.iter().take(1) {
+        unread.push((container.get("readinessProbe")?, PROBE));
+    }
+    let unread = unread.iter().filter(|(field, _)| field.is_present());
+    set.doubts
+        .extend(unread.map(|(field, facts)| Doubt::unread(field.path(), facts)));
+
+    let edit = Edit::append(
+        pod.get("podDistribution")?.path(),
+        json!({ "type": "ShardAntiAffinity" }),
+    );
+    let text = instruction(&edit);
+    Ok(set.advise(&[NO_ANTI_AFFINITY], edit, text))
+}
+
+/// States where the hosts keep their data.
+fn store(
+    set: Created,
+    product: &Product,
+    resource: &Node<'_>,
+    shard: &Shard<'_>,
+) -> Result<Created, FieldError> {
+    let claims = resource.dig("spec.templates.volumeClaimTemplates")?;
+    let templates = claims.items()?;
+    let is_claim = |name: &str| {
+        templates
+            .iter()
+            .any(|it| it.value_at("name").is_some_and(|own| own == name))
+    };
+
+    for host in &shard.hosts {
+        let mut mounts = Vec::new();
+        for container in host
+            .pod
+            .iter()
+            .flat_map(|pod| pod.items_at("spec.containers"))
+            .flatten()
+        {
+            mounts.extend(container.items_at("volumeMounts")?);
+        }
+        // Keeper can be configured with any folder, so every claim may be the one for its data.
+        let is_near = |mount: &&Node<'_>| {
+            let path = mount.text_at("mountPath").unwrap_or_default();
+            product.data.starts_with(path.trim_end_matches('/'))
+                || path.starts_with(product.data)
+                || is_claim(mount.text_at("name").unwrap_or_default())
+        };
+        let is_data = |mount: &Node<'_>| {
+            mount
+                .text_at("mountPath")
+                .is_ok_and(|path| path.trim_end_matches('/') == product.data)
+        };
+        let own = mounts.iter().find(|mount| is_data(mount));
+        if own
+            .map(|mount| mount.text_at("name"))
+            .transpose()?
+            .or(host.claim)
+            .is_some_and(is_claim)
+        {
+            continue;
+        }
+        if let Some(mount) = mounts.iter().find(is_near) {
+            let reason = format!(
+                "Quorate cannot tell whether {} keeps the data",
+                mount.path()
+            );
+            return Ok(set.doubt(&[Fact::Data], mount.path(), reason));
+        }
+
+        // The operator can be configured to add a template to every installation.
+        let field = resource
+            .dig("spec.defaults.templates.dataVolumeClaimTemplate")?
+            .path();
+        return Ok(set.may_lose_data(
+            field,
+            format!("add a claim to {}, and name it in {field}", claims.path()),
+        ));
+    }
+    Ok(set.keeps_data(claims.path()))
+}
+
+/// States how the hosts of a shard stand in for each other.
+fn replicate(
+    set: Created,
+    product: &Product,
+    (resource, cluster): (&Node<'_>, &Node<'_>),
+    shard: &Shard<'_>,
+) -> Result<Created, FieldError> {
+    let set = set
+        .operated(OPERATED)
+        .updates_in_turn("the operator replaces one host of a shard at a time");
+    let hosts = i64::try_from(shard.hosts.len()).unwrap_or_default();
+    if product.votes {
+        let edit = Edit::set(shard.size, hosts.max(3) | 1);
+        let text = instruction(&edit);
+        return Ok(set.advise(&[EVEN_MEMBERS, TOO_FEW_MEMBERS], edit, text));
+    }
+
+    let keeper = resource.dig("spec.configuration.zookeeper")?;
+    Ok(if hosts < 2 {
+        set
+    } else if keeper.is_absent() && cluster.get("zookeeper")?.is_absent() {
+        let reason = "the replicas have no Keeper or ZooKeeper in the manifest, without which they copy no data";
+        set.state(
+            Statement::unknown(Fact::Tolerated, reason, format!("set {}", keeper.path()))
+                .at(keeper.path()),
+        )
+    } else {
+        let statement = Statement::number(
+            Fact::Tolerated,
+            hosts - 1,
+            "each replica of the shard takes writes",
+        );
+        set.state(statement.assuming("each table is replicated, and no insert waits for a quorum"))
+    })
+}

@@ -1,0 +1,198 @@
+//! The Vault operator of Bank-Vaults, read from `pkg/controller/vault/vault_controller.go` and `pkg/apis/vault/v1alpha1/vault_types.go`.
+//!
+//! The members vote only with Raft. A sidecar unseals each of them.
+
+use serde_json::{Value, json};
+
+use super::prelude::*;
+
+const RAFT: &str = "spec.config.storage.raft";
+const CLAIMS: &str = "spec.volumeClaimTemplates";
+const MOUNTS: &str = "spec.volumeMounts";
+
+pub(super) const VAULT: Declaration = Declaration {
+    operator: Operator {
+        name: "Bank-Vaults",
+        repository: "https://github.com/bank-vaults/vault-operator",
+        version: "76407678",
+    },
+    group: "vault.banzaicloud.com",
+    kind: "Vault",
+    summary: Summary {
+        members: "`spec.size`",
+        budget: "**none**",
+        apart: "only with `spec.podAntiAffinity`",
+        storage: "**the container**, unless a claim is mounted or the storage is elsewhere",
+    },
+    parts: &[
+        Part {
+            only_if: &[Test(uses_raft)],
+            finish: |_, set| Ok(with_variable(set, "VAULT_RAFT_NODE_ID", "vault")),
+            ..SERVERS
+        },
+        Part {
+            only_if: &[Test(|place| Ok(!uses_raft(place)?))],
+            tolerance: &[(
+                ALWAYS,
+                Tolerance::Failover("a standby takes the lock in the storage"),
+            )],
+            finish: |_, set| {
+                Ok(with_variable(
+                    set,
+                    "VAULT_LOCAL_CONFIG",
+                    "storage \"other\" {}",
+                ))
+            },
+            ..SERVERS
+        },
+    ],
+};
+
+const SERVERS: Part = Part {
+    runs: ("hashicorp/vault", &[]),
+    members: Members::new(&["spec.size"], 1),
+    selector: &[("app.kubernetes.io/name", "vault"), ("vault_cr", "{name}")],
+    fields: &[
+        (LABELS, "spec.vaultLabels"),
+        (AFFINITY, "spec.affinity"),
+        (NODE_SELECTOR, "spec.nodeSelector"),
+    ],
+    apart: &[(
+        &[
+            Unset("spec.affinity"),
+            Test(|place| Ok(!place.resource.text_at("spec.podAntiAffinity")?.is_empty())),
+        ],
+        Apart::RequiredOver("spec.podAntiAffinity"),
+    )],
+    storage: &[
+        (
+            &[Set("spec.config.storage.inmem")],
+            Storage::Lost("spec.config.storage", "use another storage than inmem"),
+        ),
+        (
+            &[Unset(RAFT), Unset("spec.config.storage.file")],
+            Storage::NotNeeded("the data is in a storage outside the pods"),
+        ),
+        (
+            &[Test(|place| is_mounted_from(place, CLAIMS))],
+            Storage::Claim(CLAIMS),
+        ),
+        (
+            &[Test(|place| is_mounted_from(place, "spec.volumes"))],
+            Storage::Unknown("spec.volumes"),
+        ),
+        (
+            &[Mentions("spec.vaultContainerSpec", &["volumeMounts"])],
+            Storage::Unknown("spec.vaultContainerSpec"),
+        ),
+        (
+            &[Mentions("spec.vaultPodSpec", &["volumeMounts"])],
+            Storage::Unknown("spec.vaultPodSpec"),
+        ),
+        (
+            &[Mentions("spec.config.storage", &["${"]), Set(MOUNTS)],
+            Storage::Unknown("spec.config.storage"),
+        ),
+        (
+            OTHERWISE,
+            Storage::Lost(
+                CLAIMS,
+                "add a claim to spec.volumeClaimTemplates, and mount it at the path of the storage in spec.volumeMounts",
+            ),
+        ),
+    ],
+    update: &[(ALWAYS, Update::Kubernetes(&[]))],
+    shows: OPERATED,
+    rules: &[
+        // `spec.affinity` replaces the two shorter fields.
+        (
+            &[Unset("spec.affinity")],
+            Then::Copy(&[(NODE_AFFINITY, "spec.nodeAffinity")]),
+        ),
+        (
+            &[Unset("spec.affinity"), Unset("spec.podAntiAffinity")],
+            Then::Advise(
+                &[NO_ANTI_AFFINITY],
+                "spec.podAntiAffinity",
+                "kubernetes.io/hostname",
+            ),
+        ),
+        (
+            &[Set("spec.vaultPodSpec")],
+            Then::Copy(&[(SPREAD, "spec.vaultPodSpec.topologySpreadConstraints")]),
+        ),
+        (
+            &[Set("spec.size"), Several, Test(lacks_lock)],
+            Then::Refused(
+                "several members need a storage with high availability",
+                "use the storage raft, or set spec.size to 1",
+            ),
+        ),
+        (
+            &[Mentions(
+                "spec.vaultContainerSpec",
+                &["\"command\"", "\"args\""],
+            )],
+            Then::Unread(COMMAND),
+        ),
+        (
+            &[Mentions("spec.vaultContainerSpec", &["readinessProbe"])],
+            Then::Unread(PROBE),
+        ),
+    ],
+    unread: &[
+        ("spec.vaultPodSpec.affinity", PLACEMENT),
+        ("spec.raftLeaderAddress", &[Running, OneCluster, Tolerated]),
+    ],
+    also_reads: &["spec.config", "spec.volumes"],
+    ..PART
+};
+
+fn uses_raft(place: &Place<'_>) -> Result<bool, FieldError> {
+    Ok(place.dig(RAFT)?.is_present() || place.dig("spec.config.ha_storage.raft")?.is_present())
+}
+
+/// Returns whether the storage has no lock by which the members choose the active one.
+fn lacks_lock(place: &Place<'_>) -> Result<bool, FieldError> {
+    let has_lock = |(kind, settings): (&String, &Value)| {
+        let switch = &settings["ha_enabled"];
+        kind == "raft"
+            || kind == "consul"
+            || !(switch.is_null() || *switch == false || *switch == "false")
+    };
+    let storages = place.dig("spec.config.storage")?.object()?;
+    Ok(place.dig("spec.config.ha_storage")?.is_absent()
+        && !storages.into_iter().flatten().any(has_lock))
+}
+
+/// Returns whether the folder of the storage is on a volume in `list`. The deepest mount above the folder counts.
+fn is_mounted_from(place: &Place<'_>, list: &'static str) -> Result<bool, FieldError> {
+    let storage = place.dig("spec.config.storage")?;
+    let folder = storage
+        .string_at("raft.path")?
+        .or(storage.string_at("file.path")?);
+    let folder = format!("{}/", folder.unwrap_or_default());
+
+    let mut above = Vec::new();
+    for mount in place.dig(MOUNTS)?.items()? {
+        let path = format!("{}/", mount.text_at("mountPath")?.trim_end_matches('/'));
+        if folder.starts_with(&path) {
+            above.push((path.len(), mount.text_at("name")?));
+        }
+    }
+    let Some((_, name)) = above.into_iter().max() else {
+        return Ok(false);
+    };
+    let volumes = place.dig(list)?.items()?;
+    let mut volumes = volumes.iter().filter_map(|volume| volume.value());
+    Ok(volumes.any(|it| {
+        (it["name"] == name && it["emptyDir"].is_null()) || it["metadata"]["name"] == name
+    }))
+}
+
+/// The catalogue tells the two kinds of Vault apart by their variables.
+fn with_variable(mut set: Created, name: &str, value: &str) -> Created {
+    set.object["spec"]["template"]["spec"]["containers"][0]["env"] =
+        json!([{ "name": name, "value": value }]);
+    set
+}

@@ -1,0 +1,22 @@
+# The override lets an update replace two of three nodes.
+apiVersion: rabbitmq.com/v1beta1
+kind: RabbitmqCluster
+metadata: {name: queue}
+spec:
+  replicas: 3
+  affinity:
+    podAntiAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - labelSelector: {matchLabels: {app.kubernetes.io/name: queue}}
+          topologyKey: kubernetes.io/hostname
+  override:
+    statefulSet:
+      spec:
+        updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 2}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: queue}
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app.kubernetes.io/name: queue}}
