@@ -700,7 +700,10 @@ impl Index {
         let requires_label = selector.requires_label();
         let is_meant = |set: &&Arc<StatefulSet>| {
             let has_labels = || requires_label && selector.matches(&set.labels) == Answer::Yes;
-            names.contains(&Some(set.members.name.as_str())) || has_labels()
+            // Operators add this word to the name of their custom resource.
+            let name = set.members.name.as_str();
+            let short = name.strip_suffix("-server").unwrap_or(name);
+            names.contains(&Some(name)) || names.contains(&Some(short)) || has_labels()
         };
         self.sets
             .values()
@@ -793,10 +796,23 @@ fn selector_of_unreadable(budget: &Node<'_>) -> Option<Selector> {
 
 /// Returns the names of workloads that a budget of this name was probably meant for.
 fn names_of_workload(budget: &str) -> [Option<&str>; 3] {
+    // A longer word comes before those that it ends with.
+    const WORDS: [&str; 6] = [
+        "pod-disruption-budget",
+        "poddisruptionbudget",
+        "disruption-budget",
+        "disruptionbudget",
+        "budget",
+        "pdb",
+    ];
     [
         Some(budget),
-        budget.strip_suffix("-pdb"),
-        budget.strip_suffix("-budget"),
+        WORDS
+            .iter()
+            .find_map(|word| budget.strip_suffix(word)?.strip_suffix('-')),
+        WORDS
+            .iter()
+            .find_map(|word| budget.strip_prefix(word)?.strip_prefix('-')),
     ]
 }
 
