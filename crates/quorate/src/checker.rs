@@ -12,6 +12,7 @@ use sources::{
     ChartName, Charts, Content, Input, Loaded, Loader, NotRead, NoteKind, Object, Place, Problem,
     RenderOptions, Target,
 };
+use workload::glob;
 
 use crate::compare::change::Change;
 use crate::config::clusters::{self, ClusterSize};
@@ -203,7 +204,7 @@ impl Checker {
         }
     }
 
-    /// Returns the number of inputs that the checker has read. It grows during a check.
+    /// Returns the number of inputs that the checker has read, and then of the releases that it has rendered. It grows during a check.
     pub fn done(&self) -> Arc<AtomicUsize> {
         Arc::clone(&self.done)
     }
@@ -274,9 +275,15 @@ impl Checker {
         for loaded in all {
             report.summary.files += usize::from(!loaded.is_skipped);
             report.summary.objects += loaded.objects.len();
-            report
-                .systems
-                .extend(loaded.unread.into_iter().map(System::from));
+            let is_partial = loaded
+                .objects
+                .iter()
+                .any(|object| object.deploys.get().is_none());
+            let unread = loaded.unread.into_iter().map(System::from);
+            report.systems.extend(unread.map(|source| System {
+                is_partial,
+                ..source
+            }));
             report.problems.extend(loaded.problems);
             report.notes.extend(loaded.notes);
             report
@@ -315,7 +322,7 @@ impl Checker {
         let environments = Environments::of(inputs, contents);
         let judge = |members: &Vec<usize>| {
             let is_configured = !self.cluster_sizes.is_empty() || self.mapping.is_some();
-            let name = is_configured.then(|| environments.name(members.iter().copied()));
+            let name = is_configured.then(|| self.configured_name(&environments, members));
 
             let environment = Environment::new(members, contents);
             let mut report = self.judge_environment(&environment, name.flatten().as_deref());
@@ -328,6 +335,13 @@ impl Checker {
         report
             .systems
             .retain(|system| !deployed.contains(&system.place.start()));
+        for source in report.systems.iter_mut().filter(|system| system.is_source) {
+            let input = &inputs[source.place.input];
+            source.checked_path = input
+                .folder
+                .clone()
+                .unwrap_or_else(|| input.name.as_str().into());
+        }
         for finding in &mut report.diagnostics {
             if finding.level == Level::Error && is_left_out(&inputs[finding.place.input]) {
                 finding.level = Level::Warning;
@@ -342,6 +356,30 @@ impl Checker {
         };
         advice::try_all(&deployments, &mut report);
         report.finish()
+    }
+
+    /// Returns the name by which the configuration knows an environment: its title, unless a pattern matches only its full name.
+    fn configured_name(&self, environments: &Environments, inputs: &[usize]) -> Option<String> {
+        let full = environments.name(inputs.iter().copied());
+        let title = environments.title(inputs.iter().copied());
+
+        let matches = |name: &Option<String>| {
+            let sizes = self
+                .cluster_sizes
+                .keys()
+                .filter(|pattern| glob::matches(pattern, name.as_deref().unwrap_or_default()));
+            let facts = self
+                .mapping
+                .iter()
+                .flatten()
+                .filter(|fact| fact.is_in(name.as_deref()));
+            sizes.count() + facts.count()
+        };
+        if matches(&full) > matches(&title) {
+            full
+        } else {
+            title
+        }
     }
 
     /// Returns the systems and the findings of one environment, with the map if it is wanted.
@@ -465,6 +503,10 @@ impl Examiner for Checker {
             report.diagnostics = judged_by(self).diagnostics;
         }
         (report, applied)
+    }
+
+    fn name(&self, environments: &Environments, inputs: &[usize]) -> Option<String> {
+        self.configured_name(environments, inputs)
     }
 
     fn size(&self, name: Option<&str>) -> ClusterSize {

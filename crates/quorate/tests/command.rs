@@ -590,6 +590,109 @@ fn the_report_ends_with_the_systems() {
 }
 
 #[test]
+fn the_last_screen_names_the_systems_that_fail_and_a_repeated_finding_stands_once() {
+    let blocked = members(3)
+        + "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: { name: zk }\n\
+        spec: { maxUnavailable: 0, selector: {} }\n";
+    let refused = members(3)
+        .replace("apps/v1", "apps/v1beta1")
+        .replace("{ name: zk }", "{ name: old, namespace: old }");
+    let folder = folder(&[
+        ("dev/zk.yaml", blocked.as_bytes()),
+        ("prod/zk.yaml", blocked.as_bytes()),
+        ("z.yaml", refused.as_bytes()),
+    ]);
+
+    let (_, text) = quorate(folder.path(), &["check", "."]);
+    let worst = "3 systems fail, the worst first:\n  ZooKeeper StatefulSet old/old: at any time\n  \
+                 ZooKeeper StatefulSet default/zk in dev, prod: if ";
+    assert!(text.contains(worst), "{text}");
+    assert_eq!(text.matches("/blocks-drains]").count(), 1, "{text}");
+    assert!(text.contains("also: prod (prod/zk.yaml:"), "{text}");
+
+    let (_, text) = quorate(folder.path(), &["check", "-v", "."]);
+    assert_eq!(text.matches("/blocks-drains]").count(), 2, "{text}");
+}
+
+#[test]
+fn the_closing_hint_explains_an_error() {
+    let warning = "apiVersion: v1\nkind: Pod\nkind: Service\nmetadata: { name: s }\n";
+    let error = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: b }\n";
+    let text = told(&format!("{warning}---\n{error}"));
+    assert!(
+        text.contains("quorate explain removed-api-version\n"),
+        "{text}"
+    );
+}
+
+#[test]
+fn all_systems_are_only_called_judged_if_no_source_is_left_out() {
+    let sets = format!(
+        "{}---\n{}",
+        members(3),
+        members(3).replace("{ name: zk }", "{ name: zk, namespace: b }")
+    );
+    assert!(told(&sets).ends_with("2 stateful systems: all judged\n"));
+
+    let folder = folder(&[("a.yaml", sets.as_bytes()), ("b/Chart.yaml", b"name: b")]);
+    let (_, text) = quorate(folder.path(), &["check", "--no-render", "."]);
+    assert!(
+        text.contains("2 stateful systems: 2 judged; 1 other input"),
+        "{text}"
+    );
+}
+
+#[test]
+fn fixtures_of_tests_are_named_but_only_judged_and_fixed_by_their_own_path() {
+    let set = members(4);
+    let status = "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: { name: db }\nstatus: { readyInstances: 3 }\n";
+    let files = [
+        ("chainsaw/chainsaw-test.yaml", ""),
+        ("chainsaw/zk.yaml", &set),
+        ("kuttl/00-assert.yaml", &set),
+        ("kuttl/00-install.yaml", &set),
+        ("policies/fixtures/zk.yaml", &set),
+        ("ready.yaml", status),
+        ("zk-assert.yaml", &set),
+    ];
+    let folder = folder(&files.map(|(name, text)| (name, text.as_bytes())));
+
+    let (code, report) = as_json(folder.path(), &["."]);
+    assert_eq!(
+        (code, &report["summary"]["objects"]),
+        (0, &0.into()),
+        "{report:#}"
+    );
+    assert_eq!(
+        report.to_string().matches("it is test data").count(),
+        5,
+        "{report:#}"
+    );
+
+    quorate(folder.path(), &["fix", "."]);
+    for (name, text) in files {
+        assert_eq!(fs::read_to_string(folder.path().join(name)).unwrap(), text);
+    }
+    for path in ["chainsaw", "ready.yaml", "zk-assert.yaml"] {
+        assert_eq!(
+            as_json(folder.path(), &[path]).1["summary"]["objects"],
+            1,
+            "{path}"
+        );
+    }
+}
+
+#[test]
+fn a_set_without_replicas_says_so_in_the_map() {
+    let folder = folder(&[("a.yaml", members(0).as_bytes())]);
+    let (_, text) = quorate(folder.path(), &["map", "a.yaml"]);
+    assert!(
+        text.contains("it is scaled to 0 members") && !text.contains("number of its members"),
+        "{text}"
+    );
+}
+
+#[test]
 fn a_system_that_may_vote_is_never_left_out() {
     let release = |name: &str, chart: &str| {
         format!(
@@ -602,11 +705,9 @@ fn a_system_that_may_vote_is_never_left_out() {
         .collect();
     releases.push(release("events", "strimzi-kafka"));
     let text = told(&releases.join("---\n"));
-    assert!(
-        text.contains("run `quorate fetch a.yaml`\n  a.yaml:151: HelmRelease default/events\n"),
-        "{text}"
-    );
-    assert!(text.contains("and 25 more (-v lists them)\n"), "{text}");
+    let line = "not judged: HelmRelease default/events, HelmRelease default/app0, HelmRelease default/app1 and 28 more: \
+                their charts are not in the folder of charts; to get them, run `quorate fetch a.yaml`\n\n";
+    assert!(text.starts_with(line), "{text}");
 }
 
 #[test]
@@ -633,10 +734,8 @@ fn the_releases_of_a_helmfile_and_encrypted_files_are_named() {
         ),
         ("secret.yaml", b"\0GITCRYPT\0\x8a\x01"),
     ]);
-    let expected = "not judged: only Helmfile can render it; to check it, run `helmfile template | quorate check -`
-  helmfile.yaml:2: release keeper-prod
-not judged: git-crypt has encrypted it; to check it, run `git-crypt unlock` first
-  file secret.yaml
+    let expected = "not judged: release keeper-prod: only Helmfile can render it; to check it, run `helmfile template | quorate check -`
+not judged: file secret.yaml: git-crypt has encrypted it; to check it, run `git-crypt unlock` first
 
 0 files, 0 objects: nothing judged
 no stateful system; 2 other inputs are not judged, and may have some
@@ -664,8 +763,7 @@ fn inputs_with_the_same_obstacle_are_told_together() {
         ("c/Chart.yaml", b"name: c"),
     ]);
     let (_, text) = quorate(folder.path(), &["check", "--no-render", "."]);
-    let told = "not judged: --no-render is set; to check it, run `helm template PATH | quorate check -`\n  \
-                chart a\n  chart b\n  chart c\n\n";
+    let told = "not judged: chart a, chart b, chart c: --no-render is set; to check them, run `quorate check .`\n\n";
     assert!(text.starts_with(told), "{text}");
 }
 
@@ -1116,8 +1214,7 @@ fn releases_that_are_not_judged_are_told_once() {
         .collect();
     let folder = folder(&files);
     let (_, text) = quorate(folder.path(), &["check", "."]);
-    let expected = "not judged: it names no chart
-  0/release.yaml:1: HelmRelease default/r0, default/r1, default/r0, default/r1, default/r0 and 1 more (-v lists them)
+    let expected = "not judged: HelmRelease default/r0, HelmRelease default/r1: it names no chart
 
 6 files, 6 objects: nothing found in the judged objects
 no stateful system; 6 other inputs are not judged, and may have some

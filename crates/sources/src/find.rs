@@ -11,7 +11,8 @@ use walkdir::{DirEntry, WalkDir};
 use crate::model::input::{Content, ENDINGS, Input, Renderer, STDIN, cannot_read, is_helmfile};
 use crate::model::note::NoteKind;
 use crate::model::paths::name_of;
-use crate::plan::{is_special, plan};
+use crate::plan::{is_special, plan, with_targets};
+use crate::read::fixture;
 
 /// Returns the inputs that `paths` name, in their order; those of a folder by name, folders below it included.
 ///
@@ -60,7 +61,7 @@ pub fn find(
             input.content = Content::Skipped(NoteKind::NotJudged, LINK_IN_CHART);
         }
     }
-    inputs
+    with_targets(inputs, &search.named)
 }
 
 const LINK: &str =
@@ -226,21 +227,13 @@ impl Search {
         if is_hidden(path) {
             return Some((NoteKind::Skipped, "skipped: it is hidden"));
         }
-        let name = entry.file_name().to_string_lossy();
-        let is_in = |folders: &[&str]| {
-            path.parent()
-                .and_then(Path::file_name)
-                .is_some_and(|parent| folders.iter().any(|folder| parent == *folder))
+        let is_fixture = if kind.is_dir() {
+            fixture::is_folder(path)
+        } else {
+            fixture::is_file(path)
         };
-        if name == "testdata"
-            || kind.is_dir() && name == "data" && is_in(&["test", "tests"])
-            || name.ends_with(".golden.yaml")
-            || name.ends_with(".golden.yml")
-        {
-            return Some((
-                NoteKind::NotJudged,
-                "not judged: it is test data; to check it, name it",
-            ));
+        if is_fixture {
+            return Some((NoteKind::NotJudged, fixture::NOTE));
         }
         if self
             .roots

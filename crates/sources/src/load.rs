@@ -12,6 +12,7 @@ use crate::model::loaded::Loaded;
 use crate::model::reason::{Cause, Reason};
 use crate::read::file;
 use crate::releases::expand::Releases;
+use crate::releases::fleet;
 use crate::releases::installation::Installation;
 
 /// Reads inputs into objects.
@@ -22,7 +23,7 @@ pub struct Loader<'a> {
     /// Whether the objects of files keep their values as JSON. This saves memory if the caller
     /// needs only a few values at a time.
     pub is_compact: bool,
-    /// Counts the inputs that are read.
+    /// Counts the inputs that are read, and then the releases and charts that are rendered.
     pub done: &'a AtomicUsize,
 }
 
@@ -36,7 +37,9 @@ impl Loader<'_> {
     pub fn load_with_installations(&self, inputs: &[Input]) -> (Vec<Loaded>, Vec<Installation>) {
         let mut loaded = self.load_each(inputs);
         let installations = match self.render {
-            Some(options) => Releases::deploy_all(inputs, options, &mut loaded).installations,
+            Some(options) => {
+                Releases::deploy_all(inputs, options, &mut loaded, self.done).installations
+            }
             None => Vec::new(),
         };
         (loaded, installations)
@@ -49,7 +52,7 @@ impl Loader<'_> {
         };
 
         let mut missing =
-            Releases::deploy_all(inputs, options, &mut self.load_each(inputs)).missing;
+            Releases::deploy_all(inputs, options, &mut self.load_each(inputs), self.done).missing;
         for input in inputs {
             if let Content::Folder(Renderer::Kustomize, folder) = &input.content {
                 missing.extend(build::wanted(folder, &options.charts));
@@ -60,7 +63,8 @@ impl Loader<'_> {
 
     fn load_each(&self, inputs: &[Input]) -> Vec<Loaded> {
         let load = |(position, input)| {
-            let loaded = self.load_one(position, input);
+            let target = fleet::load::load(inputs, position, self.render);
+            let loaded = target.unwrap_or_else(|| self.load_one(position, input));
             self.done.fetch_add(1, Ordering::Relaxed);
             loaded
         };

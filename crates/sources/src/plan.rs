@@ -1,12 +1,15 @@
 //! Decides which folders are rendered, and which files are only parts of them.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::fs;
 use std::path::{Ancestors, Path, PathBuf};
 
 use crate::helm::template;
 use crate::kustomize::file::{FILES, Kustomization};
 use crate::model::input::{Content, Input, Renderer};
 use crate::model::note::NoteKind;
+use crate::model::paths::absolute;
+use crate::releases::fleet::bundle::{Bundle, has_name};
 
 /// Returns whether a file of this name makes its folder a kustomization or a chart.
 pub(crate) fn is_special(file: &Path) -> bool {
@@ -95,6 +98,59 @@ pub(crate) fn plan(inputs: Vec<(Input, PathBuf)>, named: &HashSet<PathBuf>) -> V
         }
     };
     inputs.into_iter().map(plan).collect()
+}
+
+/// Repeats each bundle of Fleet for each of its targets, and marks the files and kustomizations that it deploys as parts.
+pub(crate) fn with_targets(inputs: Vec<Input>, named: &HashSet<PathBuf>) -> Vec<Input> {
+    let read = |input: &Input| match &input.content {
+        Content::File(file) if has_name(file) => Some((absolute(file), Bundle::read(file)?)),
+        _ => None,
+    };
+    let bundles: BTreeMap<PathBuf, Bundle> = inputs.iter().filter_map(read).collect();
+    if bundles.is_empty() {
+        return inputs;
+    }
+
+    let built: HashSet<PathBuf> = bundles.values().flat_map(Bundle::kustomizations).collect();
+    let has_plain_files: BTreeMap<&Path, bool> = bundles
+        .iter()
+        .filter_map(|(file, bundle)| Some((file.parent()?, bundle.has_plain_files())))
+        .collect();
+    let is_part = |path: &Path, is_file: bool| {
+        let is_named = !is_file && fs::canonicalize(path).is_ok_and(|real| named.contains(&real));
+        let nearest = path
+            .ancestors()
+            .find_map(|folder| has_plain_files.get(folder));
+        if is_file {
+            nearest == Some(&true)
+        } else {
+            built.contains(path) && (!is_named || has_plain_files.contains_key(path))
+        }
+    };
+
+    let mut planned = Vec::new();
+    for mut input in inputs {
+        let (path, is_file) = match &input.content {
+            Content::File(file) => (absolute(file), true),
+            Content::Folder(Renderer::Kustomize, folder) => (absolute(folder), false),
+            _ => (PathBuf::new(), false),
+        };
+
+        if let (Some(bundle), Content::File(file)) = (bundles.get(&path), &input.content) {
+            planned.extend(bundle.targets().iter().skip(1).map(|_| Input {
+                name: input.name.clone(),
+                content: Content::File(file.clone()),
+                folder: input.folder.clone(),
+            }));
+        } else if input.folder.is_some() && is_part(&path, is_file) {
+            input.content = Content::Skipped(
+                NoteKind::Skipped,
+                "skipped: only a part of a bundle of Fleet",
+            );
+        }
+        planned.push(input);
+    }
+    planned
 }
 
 const UNUSED: &str = "not judged: no kustomization uses this component; to check it, name it";

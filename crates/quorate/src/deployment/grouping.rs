@@ -38,6 +38,8 @@ pub(crate) struct Environments {
     pub(crate) all: Vec<InputSet>,
     /// The names of inputs that do not belong to all environments.
     names: HashMap<usize, Names>,
+    /// The same names as reports show them.
+    titles: HashMap<usize, Vec<String>>,
 }
 
 /// The names of a file, each on its axis.
@@ -54,6 +56,8 @@ struct File<'a> {
     path: Vec<String>,
     objects: usize,
     keys: Vec<ObjectKey<'a>>,
+    /// The environment that its deployer names.
+    declared: Option<String>,
 }
 
 impl Environments {
@@ -88,7 +92,27 @@ impl Environments {
                 .flat_map(|environment| separate(environment, &keys)),
         );
         names.extend(files.iter().map(|file| file.input).zip(own));
-        Self { all, names }
+
+        let titles = names.iter().map(|(input, names)| {
+            let declared = contents[*input]
+                .first()
+                .and_then(|object| environment(object));
+            let title = || title(&inputs[*input].name, is_rendered(input), names);
+            (*input, declared.map_or_else(title, |name| vec![name]))
+        });
+        let titles = titles.collect();
+        Self { all, names, titles }
+    }
+
+    /// Returns the name of their environment in reports. It has only words that the owner has chosen for it.
+    pub(crate) fn title(&self, inputs: impl Iterator<Item = usize>) -> Option<String> {
+        let mut words: Vec<&str> = Vec::new();
+        for word in inputs.filter_map(|input| self.titles.get(&input)).flatten() {
+            if !words.contains(&word.as_str()) {
+                words.push(word);
+            }
+        }
+        (!words.is_empty()).then(|| words.join("/"))
     }
 
     /// Returns the name of the environment that these inputs belong to; `None` if they belong to all.
@@ -104,6 +128,40 @@ impl Environments {
             .collect();
         (!names.is_empty()).then(|| names.join("/"))
     }
+}
+
+/// Returns the names of an input in the order of its path, together with folders such as `prod` in `clusters/prod`.
+///
+/// A name in the middle of a longer one is left out: `eu` in `db-eu-copy.yaml` rarely means an environment.
+fn title(input: &str, is_folder: bool, names: &Names) -> Vec<String> {
+    let path = sources::relative(&absolute(Path::new(".")), &absolute(Path::new(input)));
+    let parts: Vec<&str> = path.iter().filter_map(|part| part.to_str()).collect();
+
+    let mut title: Vec<String> = Vec::new();
+    for (index, part) in parts.iter().enumerate() {
+        let is_in_group = index > 0
+            && GROUPS.contains(&parts[index - 1])
+            && (is_folder || index + 1 < parts.len());
+        if is_in_group && !BASES.contains(part) {
+            title.push((*part).to_owned());
+            continue;
+        }
+
+        let own = words(part).join("-");
+        let is_at_an_end = |name: &&String| {
+            *name == part
+                || format!("{own}-").starts_with(&format!("{name}-"))
+                || own.ends_with(&format!("-{name}"))
+        };
+        title.extend(
+            names
+                .values()
+                .filter(|name| !name.is_empty())
+                .filter(is_at_an_end)
+                .cloned(),
+        );
+    }
+    title
 }
 
 /// Returns the name of a folder in one that has a folder for each environment.
@@ -132,10 +190,10 @@ fn files<'a>(
                 .collect();
             let last = path.pop();
             path.retain(|part| !GROUPS.contains(&part.as_str()));
-            let configured = contents[input]
+            let declared = contents[input]
                 .first()
                 .and_then(|object| environment(object));
-            path.extend(configured);
+            path.extend(declared.clone());
             path.extend(last);
             let keys = contents[input]
                 .iter()
@@ -146,6 +204,7 @@ fn files<'a>(
                 path,
                 objects: contents[input].len(),
                 keys,
+                declared,
             }
         })
         .collect();
@@ -198,7 +257,11 @@ fn key(object: &Object) -> Option<ObjectKey<'_>> {
 /// Returns the names of each file.
 fn name(files: &[File<'_>]) -> Vec<Names> {
     let mut definers: BTreeMap<ObjectKey, Vec<usize>> = BTreeMap::new();
-    for (position, file) in files.iter().enumerate() {
+    for (position, file) in files
+        .iter()
+        .enumerate()
+        .filter(|(_, file)| file.declared.is_none())
+    {
         file.keys
             .iter()
             .for_each(|key| definers.entry(*key).or_default().push(position));
@@ -207,6 +270,7 @@ fn name(files: &[File<'_>]) -> Vec<Names> {
         own: vec![Vec::new(); files.len()],
         ..Naming::default()
     };
+    naming.declare(files);
     // Many objects have the same variants.
     let variants: BTreeSet<&Vec<usize>> =
         definers.values().filter(|files| files.len() > 1).collect();
@@ -250,6 +314,18 @@ struct Naming {
 }
 
 impl Naming {
+    /// Puts the names that deployers give on one axis.
+    fn declare(&mut self, files: &[File<'_>]) {
+        let axis = self.joined.len();
+        for (position, file) in files.iter().enumerate() {
+            if let Some(name) = &file.declared {
+                self.joined.resize(axis + 1, axis);
+                self.own[position].push((axis, name.clone()));
+                self.axes.insert(name.clone(), axis);
+            }
+        }
+    }
+
     /// Names variants by the first part of their paths in which they differ, and those with the same part by the next one.
     fn tell_apart(
         &mut self,
@@ -763,6 +839,22 @@ mod tests {
                 "{layout}: the order of the arguments does not matter"
             );
         }
+    }
+
+    #[test]
+    fn a_title_follows_the_path() {
+        let title = |path: &str, names: &[&str]| {
+            let names = names
+                .iter()
+                .map(|name| (*name).to_owned())
+                .enumerate()
+                .collect();
+            title(path, false, &names).join("/")
+        };
+        assert_eq!(title("aws/small/zk.yaml", &["small", "aws"]), "aws/small");
+        assert_eq!(title("clusters/north-1/apps.yaml", &[]), "north-1");
+        assert_eq!(title("db/zk-prod.yaml", &["prod"]), "prod");
+        assert_eq!(title("db/old-maps-db.yaml", &["maps"]), "");
     }
 
     #[test]

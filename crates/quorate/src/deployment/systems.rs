@@ -422,7 +422,7 @@ fn custom_resource(applied: &Applied, position: usize) -> Option<System> {
     let is_known = operators::is_known(group, kind);
     let how = operators::not_judged(group, kind);
     let how = how.or_else(|| operators::seems_stateful(group, kind, value).filter(|_| !is_known));
-    if how.is_none() && !operators::is_system(group, kind) {
+    if how.is_none() && deploys.is_none() && !operators::is_system(group, kind) {
         return None;
     }
     let mut system = of_objects(applied, &[position])?;
@@ -447,7 +447,8 @@ fn custom_resource(applied: &Applied, position: usize) -> Option<System> {
         .or_else(|| how.map(str::to_owned))
         .or(unreadable)
         .or_else(|| Some(NO_MEMBERS.to_owned()));
-    system.is_source = operators::is_deployer(group, kind);
+    system.is_source = deploys.is_some() || operators::is_deployer(group, kind);
+    system.cause = deploys.and_then(|deploys| Some(deploys.as_ref().err()?.cause));
     let chart = CHARTS
         .iter()
         .find_map(|pointer| value.pointer(pointer)?.as_str());

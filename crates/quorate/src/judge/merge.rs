@@ -113,7 +113,7 @@ pub(crate) fn merge(
             }
         }
         for mut system in own.systems {
-            system.environment = environments.name(system.inputs());
+            system.environment = environments.title(system.inputs());
             let (first, position) = *systems
                 .entry(system.identity())
                 .or_insert((environment, report.systems.len()));
@@ -170,10 +170,10 @@ fn fact(diagnostic: &Diagnostic, inputs: &[Input]) -> impl Eq + Hash + use<> {
         message,
         ..
     } = diagnostic;
-    // Kustomizations may give the same line other numbers or names. Then each is a fact of its own.
-    let is_rendered = inputs
-        .get(place.input)
-        .is_some_and(|input| matches!(input.content, Content::Folder(..)));
+    // Kustomizations and targets may give the same line other numbers or names. Then each is a fact of its own.
+    let is_rendered = inputs.get(place.input).is_some_and(|input| {
+        matches!(input.content, Content::Folder(..)) || *input.name != *diagnostic.variant
+    });
     let own = if is_rendered {
         Ok(message.clone())
     } else {

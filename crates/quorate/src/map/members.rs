@@ -12,9 +12,17 @@ use crate::model::system::System;
 /// Returns the statements about a system. Their places are in its first workload.
 pub(super) fn statements(system: &System, applied: &Applied) -> Vec<Statement> {
     let mut statements = Vec::new();
-    let Some(members) = system.members.filter(|members| *members > 0) else {
+    let Some(members) = system.members else {
         return statements;
     };
+    if members <= 0 {
+        let fix = "check it with the number of members that it runs with";
+        return vec![Statement::unknown(
+            Fact::Running,
+            "it is scaled to 0 members",
+            fix,
+        )];
+    }
 
     let replicas = Path::fields("spec.replicas");
     let running = match members {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use policy::quorum::tolerance;
 use policy::{Fact, ObjectRef, Statement};
 use serde::Serialize;
-use sources::{Place, UnreadSource};
+use sources::{Cause, Place, UnreadSource};
 use workload::catalogue::{self, Model, SYSTEMS};
 
 use crate::model::effect::{Effect, Outcome};
@@ -39,6 +39,12 @@ pub struct System {
     pub(crate) is_source: bool,
     /// The number of its members that vote, if its operator takes the vote from some.
     pub(crate) voters: Option<i64>,
+    /// For a source: the kind of the reason why it was not judged.
+    pub(crate) cause: Option<Cause>,
+    /// For a source: whether some of its objects were judged nonetheless.
+    pub(crate) is_partial: bool,
+    /// For a source: the path of the command line that leads to it.
+    pub(crate) checked_path: Arc<str>,
     /// The name of the chart that it installs.
     pub(crate) chart: Option<String>,
     /// The positions of its StatefulSets, or of its pods without one, among the objects of its environment.
@@ -57,6 +63,7 @@ impl From<UnreadSource> for System {
     fn from(unread: UnreadSource) -> Self {
         Self {
             chart: unread.chart,
+            cause: Some(unread.reason.cause),
             ..Self::source(unread.name, unread.place, unread.reason.text)
         }
     }
@@ -101,6 +108,9 @@ impl System {
             members: None,
             place,
             is_source: true,
+            cause: None,
+            is_partial: false,
+            checked_path: Arc::default(),
             voters: None,
             chart: None,
             workloads: Vec::new(),

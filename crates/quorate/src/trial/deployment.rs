@@ -28,6 +28,9 @@ pub(crate) trait Examiner: Sync {
         objects: Vec<Arc<Object>>,
     ) -> (Report, Applied);
 
+    /// Returns the name by which the configuration knows the environment with these inputs.
+    fn name(&self, environments: &Environments, inputs: &[usize]) -> Option<String>;
+
     /// Returns what the configuration says about the size of an environment.
     fn size(&self, name: Option<&str>) -> ClusterSize;
 }
@@ -78,7 +81,7 @@ impl Deployments<'_> {
 
         Deployment {
             all: self,
-            name: self.environments.name(inputs.iter().copied()),
+            name: self.examiner.name(self.environments, inputs),
             environment,
             namespaces,
             storage_classes,

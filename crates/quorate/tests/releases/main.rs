@@ -4,7 +4,7 @@
     reason = "clippy takes helpers of tests for other code"
 )]
 
-mod cases;
+mod fleet;
 mod flux;
 
 use std::fs;

@@ -13,7 +13,7 @@ use crate::model::object::Object;
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 use crate::read::admit::{Drafts, NoObject, admit};
-use crate::read::opaque;
+use crate::read::{fixture, opaque};
 
 const TEMPLATE: &str =
     "this is a template; to check it, render it and run `quorate check` on the result";
@@ -57,11 +57,19 @@ impl<'a> ParsedFile<'a> {
         let mut no_objects = Vec::new();
         let mut drafts = Drafts::of_file(is_compact);
 
-        let syntax_errors =
-            manifest::parse_each(&input.name, bytes, |document| match drafts.read(document) {
+        let syntax_errors = manifest::parse_each(&input.name, bytes, |document| {
+            if input.folder.is_some() && fixture::is_assertion(&document.value) {
+                let place = place.clone().at(document.locate(""));
+                loaded
+                    .notes
+                    .push(Note::about_file(NoteKind::NotJudged, place, fixture::NOTE));
+                return;
+            }
+            match drafts.read(document) {
                 Ok(draft) => admit(&mut loaded, position, &place.file, draft, None),
                 Err(no_object) => no_objects.push(*no_object),
-            });
+            }
+        });
 
         Self {
             input,
@@ -75,7 +83,7 @@ impl<'a> ParsedFile<'a> {
 
     fn finish(self) -> Loaded {
         let (position, input) = (self.place.input, self.input);
-        // The notes are those about patches.
+        // The notes are those about patches and assertions.
         let has_objects = !self.loaded.objects.is_empty() || !self.loaded.notes.is_empty();
 
         if !has_objects && self.syntax_errors.is_empty() && self.no_objects.is_empty() {

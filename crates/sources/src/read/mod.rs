@@ -2,6 +2,7 @@
 
 pub(crate) mod admit;
 pub(crate) mod file;
+pub(crate) mod fixture;
 pub(crate) mod opaque;
 pub(crate) mod refused;
 pub(crate) mod rendered;

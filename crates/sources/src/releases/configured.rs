@@ -19,6 +19,8 @@ use crate::releases::values::Values;
 /// The API group and the kind by which such a release is an object like those of Flux.
 pub(super) const GROUP: &str = "quorate.dev";
 pub(super) const KIND: &str = "Release";
+/// The kind by which a target of a bundle of Fleet is such an object, too.
+pub(super) const BUNDLE: &str = "Bundle";
 
 /// A release in `quorate.yaml`.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -56,9 +58,12 @@ impl ConfiguredRelease {
     }
 }
 
-/// Returns the name of the environment, if the object is a release of `quorate.yaml` that has one.
+/// Returns the name of the environment, if the object is a release of `quorate.yaml` or a target of Fleet that has one.
 pub fn environment(object: &Object) -> Option<String> {
-    if (object.group(), object.identity.kind.as_str()) != (GROUP, KIND) {
+    if !matches!(
+        (object.group(), object.identity.kind.as_str()),
+        (GROUP, KIND | BUNDLE)
+    ) {
         return None;
     }
     Some(

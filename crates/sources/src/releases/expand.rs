@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use cluster::DEFAULT_NAMESPACE;
@@ -31,7 +32,7 @@ use crate::releases::ranks::Ranks;
 use crate::releases::release::{Chart, DEPTH, Deployed, Folder, Rank, Release};
 use crate::releases::repository::{Repository, path_of};
 use crate::releases::values::{Given, Holder, Values};
-use crate::releases::{argo, configured, flux, k3s, subcharts};
+use crate::releases::{argo, configured, fleet, flux, k3s, subcharts};
 
 /// The most releases that others install.
 const MAX_INSTALLED: usize = 10_000;
@@ -48,6 +49,9 @@ fn reader_of(object: &Object) -> Option<ReadDeployer> {
         ("argoproj.io", "ApplicationSet") => argo::application_set::read,
         ("helm.cattle.io", "HelmChart") => k3s::read,
         (configured::GROUP, configured::KIND) => configured::release,
+        (configured::GROUP, configured::BUNDLE) if object.deploys.get().is_none() => {
+            fleet::chart::release
+        }
         _ => return None,
     })
 }
@@ -85,6 +89,8 @@ pub(crate) struct Releases<'a> {
     /// The applications that charts have rendered, and whose folders are still to be deployed.
     rendered_applications: Vec<Arc<Object>>,
     ranks: Ranks,
+    /// Counts the releases and charts that are rendered.
+    progress: Option<&'a AtomicUsize>,
     /// The folders of dependencies that were rendered with the values of a chart that fails.
     used_as_dependencies: Mutex<Vec<PathBuf>>,
     installations: Vec<Installation>,
@@ -145,6 +151,7 @@ impl<'a> Releases<'a> {
             repository,
             seen: HashSet::new(),
             installed: 0,
+            progress: None,
             used: HashSet::new(),
             missing: BTreeSet::new(),
             done: HashMap::new(),
@@ -161,8 +168,10 @@ impl<'a> Releases<'a> {
         inputs: &'a [Input],
         options: &'a RenderOptions,
         loaded: &mut [Loaded],
+        progress: &'a AtomicUsize,
     ) -> Expanded {
         let mut releases = Self::new(inputs, options, Repository::new(inputs));
+        releases.progress = Some(progress);
         let (mut charts, others): (Vec<usize>, Vec<usize>) =
             (0..inputs.len()).partition(|position| inputs[*position].chart().is_some());
 
@@ -209,6 +218,12 @@ impl<'a> Releases<'a> {
         Expanded {
             missing: releases.missing,
             installations: releases.installations,
+        }
+    }
+
+    fn advance(&self) {
+        if let Some(progress) = self.progress {
+            progress.fetch_add(1, Ordering::Relaxed);
         }
     }
 
@@ -287,6 +302,7 @@ impl<'a> Releases<'a> {
                 } else {
                     reader_of(&object)?(&object, &object.value(), &self.repository)
                 };
+                self.advance();
                 Some((self.deploy(object.input, deployed), object))
             };
             let deployments: Vec<_> = next.into_par_iter().filter_map(deploy).collect();
@@ -580,6 +596,7 @@ impl<'a> Releases<'a> {
     fn render_charts(&mut self, loaded: &mut [Loaded], positions: &[usize]) {
         let render = |position: &usize| {
             let folder = self.inputs[*position].chart()?;
+            self.advance();
             Some((
                 *position,
                 self.chart(*position, folder),

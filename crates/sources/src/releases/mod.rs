@@ -6,6 +6,7 @@ mod argo;
 pub(crate) mod configured;
 pub(crate) mod expand;
 mod fields;
+pub(crate) mod fleet;
 mod flux;
 mod folder_build;
 mod folders;

@@ -1,18 +1,26 @@
-//! Shows on a terminal that a long check goes on.
+//! Shows that a long check goes on.
 
 use std::io::{self, IsTerminal, Write};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
 use std::time::Duration;
 
-/// Does the work. If it takes more than a second, a terminal shows the text until the end.
+/// The time between two lines in a log, such as that of a CI.
+const LOG_PAUSE: Duration = Duration::from_secs(60);
+
+/// Does the work. If it takes more than a second, a terminal shows the text until the end. A log gets a line each minute.
 pub(crate) fn show<T>(text: &(dyn Fn() -> String + Sync), work: impl FnOnce() -> T) -> T {
-    if !io::stderr().is_terminal() {
-        return work();
-    }
     let (end, is_over) = channel::<()>();
     thread::scope(|scope| {
-        scope.spawn(move || {
+        // Without a thread, the work is done all the same.
+        let _ = thread::Builder::new().spawn_scoped(scope, move || {
+            if !io::stderr().is_terminal() {
+                while is_over.recv_timeout(LOG_PAUSE) == Err(RecvTimeoutError::Timeout) {
+                    let _ = writeln!(io::stderr(), "quorate: {}", text());
+                }
+                return;
+            }
+
             let mut width = 0;
             let mut pause = Duration::from_secs(1);
             while is_over.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {

@@ -13,11 +13,12 @@ pub(crate) fn with_progress(
     all: usize,
     check: impl FnOnce() -> Report + Send,
 ) -> Report {
-    let text = || {
-        format!(
-            "{} of {all} files and folders read",
-            done.load(Ordering::Relaxed)
-        )
+    let text = || match done.load(Ordering::Relaxed) {
+        done if done > all => format!(
+            "{all} files and folders read, {} releases and charts rendered",
+            done - all
+        ),
+        done => format!("{done} of {all} files and folders read"),
     };
     in_threads(|| progress::show(&text, check))
 }

@@ -13,14 +13,19 @@ use crate::model::diagnostic::Diagnostic;
 use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
 use crate::model::system::System;
+use crate::output::report::failing::SystemIndex;
 use crate::output::report::map;
 use crate::output::report::styles::Styles;
-use crate::output::report::text::{groups, object_of, place, safe, safe_lines};
+use crate::output::report::text::{groups, listed, object_of, place, safe, safe_lines};
+
+/// The most environments or places that a line names for one finding.
+const REPEATS: usize = 8;
 
 /// Writes the findings: those with errors first, and those of systems before others. Good practice takes one line for each workload,
 /// unless `all` is set.
 ///
-/// The variants of a system that kustomizations make from one file are together, because the user edits one file.
+/// The variants of a system that kustomizations make from one file are together, because the user edits one file. A finding that
+/// repeats in other files stands once, unless `all` is set.
 pub(super) fn write(
     report: &Report,
     all: bool,
@@ -30,20 +35,8 @@ pub(super) fn write(
     if report.diagnostics.is_empty() {
         return Ok(());
     }
-    let mut systems = HashMap::new();
-    for system in &report.systems {
-        systems.extend(
-            system
-                .objects
-                .iter()
-                .map(|part| ((&part.object, part.place.input), system)),
-        );
-    }
-    let system = |finding: &Diagnostic| {
-        systems
-            .get(&(finding.judged(), finding.place.input))
-            .copied()
-    };
+    let index = SystemIndex::new(report);
+    let system = |finding| index.of(finding).first().copied();
     let key = |finding| match system(finding) {
         Some(system) => (
             None,
@@ -65,18 +58,74 @@ pub(super) fn write(
         findings.sort_by_key(|finding| Reverse(finding.level));
     }
     faults.sort_by_key(|findings| (Reverse(findings[0].level), system(findings[0]).is_none()));
-    for findings in faults {
+    let repeats = groups(faults.iter().flatten().copied(), |finding| {
+        (
+            &finding.code,
+            finding.level,
+            finding.object.spoken(),
+            &finding.message,
+            &finding.advice,
+        )
+    });
+    let repeats: HashMap<*const Diagnostic, &[&Diagnostic]> = repeats
+        .iter()
+        .map(|alike| (std::ptr::from_ref(alike[0]), &alike[1..]))
+        .collect();
+
+    for findings in &faults {
+        let shown = findings.iter().filter_map(|finding| {
+            let others = if all {
+                &[]
+            } else {
+                *repeats.get(&std::ptr::from_ref(*finding))?
+            };
+            Some((*finding, others))
+        });
+        let shown: Vec<(&Diagnostic, &[&Diagnostic])> = shown.collect();
+        if shown.is_empty() {
+            continue;
+        }
+
         let system = system(findings[0]);
         if let Some(system) = system {
-            write_system(system, &findings, styles, out)?;
+            write_system(system, findings, styles, out)?;
         }
         let indent = if system.is_some() { "  " } else { "" };
-        for finding in findings {
+        for (finding, others) in shown {
             write_finding(finding, indent, styles, out)?;
+            let (label, also) = (styles.label, elsewhere(finding, others, &index));
+            if !also.is_empty() {
+                writeln!(out, "{indent}  {label}also{label:#}: {also}")?;
+            }
         }
         writeln!(out)?;
     }
     write_practice(&practice, styles, out)
+}
+
+/// Returns the other environments that share the line of a finding, and the places of its repetitions.
+fn elsewhere<'a>(
+    finding: &'a Diagnostic,
+    others: &[&'a Diagnostic],
+    index: &SystemIndex<'a>,
+) -> String {
+    let environments = |finding| {
+        index
+            .of(finding)
+            .into_iter()
+            .filter_map(|system| system.environment.clone())
+    };
+    let own = environments(finding).next();
+    let sharing = environments(finding).filter(|name| Some(name) != own.as_ref());
+
+    let repetitions = others.iter().map(|other| {
+        let place = place(&other.place);
+        match listed(environments(other), REPEATS) {
+            names if names.is_empty() => place,
+            names => format!("{names} ({place})"),
+        }
+    });
+    listed(sharing.chain(repetitions), REPEATS)
 }
 
 /// Writes the name of a system, and the disruptions in which it fails because of errors.
@@ -176,25 +225,31 @@ fn write_practice(
         out,
         "{warning}good practice{warning:#} (-v shows the fixes):"
     )?;
-    for findings in groups(findings.iter().copied(), |finding| {
+    let workloads = groups(findings.iter().copied(), |finding| {
         (finding.place.input, &finding.place.file, &finding.object)
-    }) {
+    });
+    let line = |findings: Vec<&Diagnostic>| {
         let first = findings[0];
         let missing = if findings.len() == 1 {
             message(first, styles)
         } else {
-            groups(findings, |finding| &finding.code)
+            let codes = groups(findings, |finding| &finding.code);
+            codes
                 .iter()
                 .map(|of_code| safe(&of_code[0].code))
                 .collect::<Vec<_>>()
                 .join(", ")
         };
-        writeln!(
-            out,
-            "  {at}{}{at:#}: {}: {missing}",
+        (
             place(&first.place),
-            safe(&first.object.spoken())
-        )?;
+            format!("{}: {missing}", safe(&first.object.spoken())),
+        )
+    };
+    let lines: Vec<(String, String)> = workloads.into_iter().map(line).collect();
+
+    for alike in groups(&lines, |(_, text)| text) {
+        let places = listed(alike.iter().map(|(place, _)| place.clone()), 1);
+        writeln!(out, "  {at}{places}{at:#}: {}", alike[0].1)?;
     }
     writeln!(out)
 }

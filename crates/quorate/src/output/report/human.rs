@@ -4,16 +4,19 @@ use std::collections::HashSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
+use policy::Level;
 use sources::{Note, NoteKind, Problem};
 
 use crate::model::report::{Report, Summary};
 use crate::model::system::Status;
 use crate::output::report::styles::Styles;
-use crate::output::report::text::{place, safe, safe_lines};
-use crate::output::report::{findings, systems};
+use crate::output::report::text::{groups, listed, place, safe, safe_lines};
+use crate::output::report::{failing, findings, systems};
 
 /// The number of notes about what is not judged that a report shows without being asked.
-const NOT_JUDGED: usize = 10;
+const NOT_JUDGED: usize = 6;
+/// The number of places that a line names for the same note.
+const PLACES: usize = 3;
 
 /// How the report looks.
 #[derive(Debug, Clone, Copy, Default)]
@@ -48,6 +51,10 @@ pub fn write(report: &Report, options: Options, out: &mut impl Write) -> io::Res
 
     write_notes(report, options, &styles, out)?;
     systems::write(&report.systems, options.notes, styles.note, out)?;
+    // A single system is named above its findings.
+    if report.systems.len() > 1 {
+        failing::write(failing::by_errors(report), styles.error, out)?;
+    }
 
     let elapsed = options
         .elapsed
@@ -58,7 +65,11 @@ pub fn write(report: &Report, options: Options, out: &mut impl Write) -> io::Res
         .iter()
         .all(|system| system.status == Status::Judged);
     writeln!(out, "{}{elapsed}", summary(report.summary, is_complete))?;
-    if let Some(first) = report.diagnostics.first() {
+    let worst = report
+        .diagnostics
+        .iter()
+        .min_by_key(|finding| (finding.level != Level::Error, finding.is_practice));
+    if let Some(first) = worst {
         writeln!(
             out,
             "to read more about a finding: quorate explain {}",
@@ -78,7 +89,7 @@ pub fn write(report: &Report, options: Options, out: &mut impl Write) -> io::Res
             )?;
         }
     }
-    writeln!(out, "{}", systems::count(&report.systems))
+    writeln!(out, "{}", systems::count(report))
 }
 
 /// Writes the notes about what is not judged, and the others on request.
@@ -88,21 +99,13 @@ fn write_notes(
     styles: &Styles,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    // The list of systems says it.
-    let reasons: HashSet<&str> = report
-        .systems
-        .iter()
-        .filter_map(|system| system.reason.as_deref())
-        .collect();
+    // The list of systems says why nothing was judged at these places.
     let not_judged = report
         .systems
         .iter()
-        .filter(|system| system.reason.is_some());
+        .filter(|system| system.status == Status::NotJudged);
     let places: HashSet<_> = not_judged.map(|system| system.place.start()).collect();
-    let is_repeated = |note: &Note| {
-        note.message.contains("not judged: ") && places.contains(&note.place.start())
-            || reasons.iter().any(|reason| note.message.contains(*reason))
-    };
+    let is_repeated = |note: &Note| places.contains(&note.place.start());
 
     let notes = report
         .notes
@@ -113,25 +116,12 @@ fn write_notes(
     // Objects come before files and folders: there are fewer of them, and they matter more.
     always.sort_by_key(|note| note.place.location.is_none());
 
-    let shown = if options.notes {
-        always.len()
+    if options.notes {
+        for note in always.iter().chain(&on_request) {
+            write_note(note, styles, out)?;
+        }
     } else {
-        NOT_JUDGED
-    };
-    for note in always
-        .iter()
-        .take(shown)
-        .chain(on_request.iter().filter(|_| options.notes))
-    {
-        write_note(note, styles, out)?;
-    }
-    if always.len() > shown {
-        let note = styles.note;
-        writeln!(
-            out,
-            "{note}note{note:#}: {} more are not judged (-v lists them)",
-            always.len() - shown
-        )?;
+        write_joined_notes(&always, styles, out)?;
     }
 
     let noted = !always.is_empty() || options.notes && !on_request.is_empty();
@@ -151,6 +141,32 @@ fn write_notes(
         )?;
     }
     Ok(())
+}
+
+/// Writes one line for all notes that say the same.
+fn write_joined_notes(notes: &[&Note], styles: &Styles, out: &mut impl Write) -> io::Result<()> {
+    let (color, at) = (styles.note, styles.place);
+    let lines = groups(notes.iter().copied(), |note| &note.message);
+    for alike in lines.iter().take(NOT_JUDGED) {
+        if let [note] = alike[..] {
+            write_note(note, styles, out)?;
+        } else {
+            let places = listed(alike.iter().map(|note| place(&note.place)), PLACES);
+            writeln!(
+                out,
+                "{at}{places}{at:#}: {color}note{color:#}: {}",
+                safe_lines(&alike[0].message, 4)
+            )?;
+        }
+    }
+
+    match lines.iter().skip(NOT_JUDGED).map(Vec::len).sum::<usize>() {
+        0 => Ok(()),
+        more => writeln!(
+            out,
+            "{color}note{color:#}: {more} more notes (-v lists them)"
+        ),
+    }
 }
 
 fn write_problem(problem: &Problem, styles: &Styles, out: &mut impl Write) -> io::Result<()> {

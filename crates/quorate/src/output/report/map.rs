@@ -14,8 +14,11 @@ use crate::model::evidence::Evidence;
 use crate::model::report::Report;
 use crate::model::survival::{Fix, Survival};
 use crate::model::system::System;
-use crate::output::report::systems;
 use crate::output::report::text::{file, place, safe, safe_lines};
+use crate::output::report::{failing, systems};
+
+/// The number of systems whose rows fit on one screen.
+const ON_A_SCREEN: usize = 3;
 
 /// Writes the map.
 ///
@@ -69,19 +72,22 @@ fn write_map(report: &Report, options: Options, out: &mut impl Write) -> io::Res
             .unwrap_or_default();
         writeln!(out, "{place}problem: {}", safe(&problem.message))?;
     }
-    if let Some(code) = report
-        .systems
-        .iter()
-        .flat_map(|system| &system.disruptions)
-        .find_map(|row| row.findings.first())
-    {
+    if report.systems.len() - rest.len() > ON_A_SCREEN {
+        failing::write(failing::by_rows(report), Style::new(), out)?;
+    }
+
+    let rows = report.systems.iter().flat_map(|system| &system.disruptions);
+    let worst = rows
+        .filter(|row| !row.findings.is_empty())
+        .min_by_key(|row| row.effect < Effect::Fails);
+    if let Some(code) = worst.and_then(|row| row.findings.first()) {
         writeln!(
             out,
             "to read more about a finding: quorate explain {}",
             safe(code)
         )?;
     }
-    writeln!(out, "{}", systems::count(&report.systems))
+    writeln!(out, "{}", systems::count(report))
 }
 
 fn write_system(system: &System, options: Options, out: &mut impl Write) -> io::Result<()> {

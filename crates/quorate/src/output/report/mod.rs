@@ -4,6 +4,7 @@
 //! colours, or turn the direction of writing.
 
 pub mod ci;
+mod failing;
 mod findings;
 pub mod human;
 pub mod json;
@@ -15,6 +16,7 @@ pub mod page;
 // The suggested changes need `fix`.
 #[cfg(not(target_family = "wasm"))]
 pub mod sarif;
+mod sources;
 mod systems;
 
 mod styles;

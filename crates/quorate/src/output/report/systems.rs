@@ -3,10 +3,12 @@
 use std::io::{self, Write};
 
 use anstyle::Style;
-use sources::Place;
+use sources::{NoteKind, Place};
 use workload::catalogue::SYSTEMS;
 
+use crate::model::report::Report;
 use crate::model::system::{Status, System};
+use crate::output::report::sources as unread;
 use crate::output::report::text::{file, groups, safe};
 
 /// The number of reasons that the report shows without being asked, if no system with them may vote.
@@ -27,7 +29,14 @@ pub(super) fn write(
         .filter(|system| all || system.status != Status::Judged)
         .collect();
     shown.sort_by_cached_key(|system| (!system.may_vote(), system.is_source));
-    let reasons = groups(shown, |system| (system.status, reason(system)));
+    let is_empty = shown.is_empty();
+    let unread: Vec<&System> = shown
+        .extract_if(.., |system| system.is_source && !all)
+        .collect();
+
+    let reasons = groups(shown, |system| {
+        (system.status, system.is_partial, &system.reason)
+    });
     let mut left = 0;
     for (position, systems) in reasons.iter().enumerate() {
         let Some(first) = systems.first() else {
@@ -40,8 +49,16 @@ pub(super) fn write(
         writeln!(
             out,
             "{style}{}{style:#}:{}",
-            status(first.status),
-            safe(&reason(first))
+            if first.is_partial {
+                "judged in part"
+            } else {
+                status(first.status)
+            },
+            first
+                .reason
+                .as_ref()
+                .map(|reason| format!(" {}", safe(reason)))
+                .unwrap_or_default()
         )?;
         for systems in groups(systems.iter().copied(), |system| {
             (system.may_vote(), kind(system))
@@ -84,11 +101,8 @@ pub(super) fn write(
             "{style}not judged{style:#}: {left} more (-v lists them)"
         )?;
     }
-    if reasons.is_empty() {
-        Ok(())
-    } else {
-        writeln!(out)
-    }
+    unread::write(&unread, style, out)?;
+    if is_empty { Ok(()) } else { writeln!(out) }
 }
 
 /// Returns the file and the line of a place, before the name of a system. The name of a whole input has its path already.
@@ -97,23 +111,6 @@ fn start(place: &Place) -> String {
         .location
         .map(|location| format!("{}:{}: ", file(place), location.line))
         .unwrap_or_default()
-}
-
-/// Returns the reason why a system is not judged, after a space. It is the same text for all inputs with the same obstacle.
-fn reason(system: &System) -> String {
-    let Some(reason) = &system.reason else {
-        return String::new();
-    };
-    let path = system.name.split_once(' ').map_or("", |(_, path)| path);
-    let word = |word: &str| {
-        if word.trim_matches('`') == path {
-            word.replace(path, "PATH")
-        } else {
-            word.to_owned()
-        }
-    };
-    let words: Vec<String> = reason.split(' ').map(word).collect();
-    format!(" {}", words.join(" "))
 }
 
 fn status(status: Status) -> &'static str {
@@ -151,9 +148,16 @@ fn facts(system: &System) -> String {
 }
 
 /// Returns the number of systems: `3 stateful systems: 1 judged, 2 not recognised`.
-pub(super) fn count(systems: &[System]) -> String {
+pub(super) fn count(report: &Report) -> String {
     let (sources, systems): (Vec<&System>, Vec<&System>) =
-        systems.iter().partition(|system| system.is_source);
+        report.systems.iter().partition(|system| system.is_source);
+    let is_complete = sources.is_empty()
+        && report.problems.is_empty()
+        && report
+            .notes
+            .iter()
+            .all(|note| note.kind != NoteKind::NotJudged || note.object.is_some());
+
     let with = |status| {
         systems
             .iter()
@@ -169,7 +173,9 @@ pub(super) fn count(systems: &[System]) -> String {
     let text = match (systems.len(), with(Status::Judged)) {
         (0, _) => "no stateful system".to_owned(),
         (1, _) => format!("1 stateful system: {}", status(systems[0].status)),
-        (all, judged) if all == judged => format!("{all} stateful systems: all judged"),
+        (all, judged) if all == judged && is_complete => {
+            format!("{all} stateful systems: all judged")
+        }
         (all, _) => format!("{all} stateful systems: {}", counts.join(", ")),
     };
     let more = if systems.is_empty() { "some" } else { "more" };

@@ -39,6 +39,22 @@ pub(super) fn groups<'a, T, K: Eq + Hash>(
     groups
 }
 
+/// Returns the first `most` of the different names, and the number of all others: `a, b and 3 more`.
+pub(super) fn listed(names: impl IntoIterator<Item = String>, most: usize) -> String {
+    let names: Vec<String> = names.into_iter().collect();
+    let different = groups(&names, |name| name);
+    let shown: Vec<String> = different
+        .iter()
+        .take(most)
+        .map(|same| safe(same[0]))
+        .collect();
+
+    match different.iter().skip(most).map(Vec::len).sum::<usize>() {
+        0 => shown.join(", "),
+        more => format!("{} and {more} more", shown.join(", ")),
+    }
+}
+
 /// Returns the file, the line and the column of a place.
 pub(super) fn place(place: &Place) -> String {
     let file = file(place);

@@ -1,0 +1,99 @@
+//! Recognises the assertions and fixtures of tests. Nobody deploys them, and many are wrong on purpose.
+//!
+//! A folder named `test` is often an environment, so that name alone is no evidence.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::Value;
+
+/// The note about such a file, folder or document.
+pub(crate) const NOTE: &str = "not judged: it is test data; to check it, name it";
+
+/// Folders that only tests use.
+const FOLDERS: [&str; 6] = [
+    "__fixtures__",
+    "fixtures",
+    "kubetest",
+    "test-fixtures",
+    "testdata",
+    "testfixtures",
+];
+/// Folders that only tests use if they are in `test` or `tests`.
+const IN_TESTS: [&str; 5] = ["chainsaw", "data", "e2e", "kuttl", "resources"];
+/// The files that declare a test of Chainsaw or Kyverno, without their endings.
+const TESTS: [&str; 2] = ["chainsaw-test", "kyverno-test"];
+
+/// Returns whether a folder belongs to a test, by its name or by a file in it.
+pub(crate) fn is_folder(folder: &Path) -> bool {
+    let is_in_tests = matches!(folder.parent().map(name), Some("test" | "tests"));
+    if FOLDERS.contains(&name(folder)) || is_in_tests && IN_TESTS.contains(&name(folder)) {
+        return true;
+    }
+
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let files: Vec<_> = entries.map(|entry| entry.path()).collect();
+    // A test can lie beside the kustomization or the chart that it tests.
+    let is_deployed = |file: &Path| matches!(stem(file), "kustomization" | "Chart" | "fleet");
+    files.iter().any(|file| declares_test(file)) && !files.iter().any(|file| is_deployed(file))
+}
+
+/// Returns whether the name of a file is that of an assertion or of an expected output.
+pub(crate) fn is_file(file: &Path) -> bool {
+    let stem = stem(file);
+    let is_assertion = |word| matches!(word, Some("assert" | "asserts"));
+
+    is_assertion(stem.split(['-', '_', '.']).next())
+        || is_assertion(stem.rsplit(['-', '_', '.']).next())
+        || stem
+            .rsplit_once('.')
+            .is_some_and(|(_, last)| last == "golden")
+        || is_step_of_kuttl(stem)
+}
+
+/// Returns whether a document has a status and no content. A test compares it with an object of a cluster.
+pub(crate) fn is_assertion(document: &Value) -> bool {
+    let mut keys = document
+        .as_object()
+        .into_iter()
+        .flat_map(|fields| fields.keys());
+    document["kind"].is_string()
+        && document["status"]
+            .as_object()
+            .is_some_and(|status| !status.is_empty())
+        && keys.all(|key| ["apiVersion", "kind", "metadata", "status"].contains(&key.as_str()))
+}
+
+fn declares_test(file: &Path) -> bool {
+    let is_suite_of_gatekeeper = || {
+        stem(file) == "suite"
+            && file.is_file()
+            && fs::read_to_string(file).is_ok_and(|text| text.contains("test.gatekeeper.sh/"))
+    };
+    TESTS.contains(&stem(file)) || is_step_of_kuttl(stem(file)) || is_suite_of_gatekeeper()
+}
+
+/// Returns whether a name is like `01-assert` or `01-errors`. A longer name counts only for `assert`.
+fn is_step_of_kuttl(stem: &str) -> bool {
+    stem.split_once('-').is_some_and(|(step, rest)| {
+        // Pages about HTTP errors have names such as `404-errors`.
+        let is_step =
+            (1..=2).contains(&step.len()) && step.bytes().all(|digit| digit.is_ascii_digit());
+        is_step && (matches!(rest, "assert" | "errors") || rest.starts_with("assert-"))
+    })
+}
+
+fn name(path: &Path) -> &str {
+    path.file_name()
+        .and_then(|name| name.to_str())
+        .unwrap_or_default()
+}
+
+/// Returns the name of a YAML file without its ending. It is empty for other files.
+fn stem(file: &Path) -> &str {
+    let name = name(file);
+    let stem = name
+        .strip_suffix(".yaml")
+        .or_else(|| name.strip_suffix(".yml"));
+    stem.unwrap_or_default()
+}

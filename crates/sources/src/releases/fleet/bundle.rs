@@ -1,0 +1,185 @@
+//! Reads a `fleet.yaml`: its targets, and the options that each of them gets.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use manifest::Document;
+use serde_json::Value;
+
+use crate::model::json::{list, text};
+use crate::model::paths::absolute;
+use crate::releases::fleet::fields;
+
+/// The name of the target for all clusters that no customization matches.
+const DEFAULT: &str = "default";
+
+/// A folder with a `fleet.yaml`.
+pub(crate) struct Bundle {
+    pub(super) folder: PathBuf,
+    pub(super) document: Document,
+}
+
+/// The clusters that get the same options.
+pub(crate) struct Target {
+    /// Its name; absent if all clusters get the same.
+    pub(super) name: Option<String>,
+    /// The JSON Pointer to its customization; empty if it has none.
+    pub(super) pointer: String,
+}
+
+/// The options of a bundle with those of one target.
+///
+/// Source: `Merge` in Fleet's `internal/cmd/controller/options`.
+#[derive(Clone, Copy)]
+pub(super) struct Options<'a> {
+    pub(super) file: &'a Value,
+    pub(super) target: &'a str,
+    pub(super) folder: &'a Path,
+}
+
+/// Returns whether a file has the name that Fleet looks for.
+pub(crate) fn has_name(file: &Path) -> bool {
+    file.ends_with("fleet.yaml") || file.ends_with("fleet.yml")
+}
+
+impl Bundle {
+    /// Returns the bundle that a file declares, if it declares one.
+    pub(crate) fn read(file: &Path) -> Option<Self> {
+        if !has_name(file) || !file.is_file() {
+            return None;
+        }
+        let parsed = manifest::parse(&file.to_string_lossy(), &fs::read(file).ok()?);
+        let document = parsed.documents.into_iter().next()?;
+
+        let folder = absolute(file).parent()?.to_owned();
+        fields::is_bundle(&document.value).then_some(Self { folder, document })
+    }
+
+    /// Returns the targets that can get objects. A cluster gets the first one that matches it.
+    pub(crate) fn targets(&self) -> Vec<Target> {
+        let file = &self.document.value;
+        let pointers = ["/targets", "/targetCustomizations"]
+            .into_iter()
+            .flat_map(|field| {
+                (0..list(file, field).len()).map(move |index| format!("{field}/{index}"))
+            });
+
+        let mut targets = Vec::new();
+        for (number, pointer) in pointers.enumerate() {
+            let own = file.pointer(&pointer).unwrap_or(&Value::Null);
+            let name = text(own, "/name")
+                .or_else(|| text(own, "/clusterName"))
+                .or_else(|| text(own, "/clusterGroup"));
+            let name = name.map_or_else(|| format!("target{number:03}"), str::to_owned);
+
+            if own["doNotDeploy"] != true {
+                targets.push(Target {
+                    name: Some(name),
+                    pointer,
+                });
+            }
+            if matches_all(own) {
+                return targets;
+            }
+        }
+
+        // If only the targets name a chart or a kustomization, the folder is not meant for other clusters.
+        let is_rendered = |target: &str| !self.options(target).is_plain();
+        if is_rendered("") || !targets.iter().any(|target| is_rendered(&target.pointer)) {
+            let name = (!targets.is_empty()).then(|| DEFAULT.to_owned());
+            targets.push(Target {
+                name,
+                pointer: String::new(),
+            });
+        }
+        targets
+    }
+
+    /// Returns the folders of the kustomizations that its targets build.
+    pub(crate) fn kustomizations(&self) -> Vec<PathBuf> {
+        let targets = self.targets().into_iter();
+        targets
+            .filter_map(|target| self.options(&target.pointer).kustomization())
+            .collect()
+    }
+
+    /// Returns whether a target gets the files of the folder as they are.
+    pub(crate) fn has_plain_files(&self) -> bool {
+        self.targets()
+            .iter()
+            .any(|target| self.options(&target.pointer).is_plain())
+    }
+
+    pub(super) fn options<'a>(&'a self, target: &'a str) -> Options<'a> {
+        Options {
+            file: &self.document.value,
+            target,
+            folder: &self.folder,
+        }
+    }
+}
+
+/// Returns whether a target matches every cluster: it has an empty selector, and no other condition.
+fn matches_all(target: &Value) -> bool {
+    let selector = &target["clusterSelector"];
+    let has_labels = selector["matchLabels"]
+        .as_object()
+        .is_some_and(|labels| !labels.is_empty());
+    let others = ["clusterName", "clusterGroup", "clusterGroupSelector"];
+
+    selector.is_object()
+        && !has_labels
+        && list(selector, "/matchExpressions").is_empty()
+        && others.iter().all(|field| target[*field].is_null())
+}
+
+impl<'a> Options<'a> {
+    /// Returns the JSON Pointers to the options. Later ones count more.
+    pub(super) fn layers(self) -> Vec<&'a str> {
+        let mut layers = vec!["", self.target];
+        layers.dedup();
+        layers
+    }
+
+    /// Returns the JSON Pointer to the option that counts.
+    pub(super) fn pointer(self, field: &str) -> String {
+        let own = format!("{}{field}", self.target);
+        if text(self.file, &own).is_some() {
+            own
+        } else {
+            field.to_owned()
+        }
+    }
+
+    pub(super) fn text(self, field: &str) -> Option<&'a str> {
+        text(self.file, &self.pointer(field))
+    }
+
+    /// Returns the namespace for objects that have none.
+    pub(super) fn namespace(self) -> Option<&'a str> {
+        self.text("/namespace")
+            .or_else(|| self.text("/defaultNamespace"))
+    }
+
+    pub(super) fn has_chart(self) -> bool {
+        self.text("/helm/chart")
+            .or_else(|| self.text("/helm/repo"))
+            .is_some()
+            || self.folder.join("Chart.yaml").is_file()
+    }
+
+    /// Returns the folder of its kustomization. Fleet knows only one name for that file.
+    pub(super) fn kustomization(self) -> Option<PathBuf> {
+        let folder = self
+            .text("/kustomize/dir")
+            .unwrap_or_default()
+            .trim_start_matches('/');
+        let folder = absolute(&self.folder.join(folder));
+        (folder.starts_with(self.folder) && folder.join("kustomization.yaml").is_file())
+            .then_some(folder)
+    }
+
+    pub(super) fn is_plain(self) -> bool {
+        !self.has_chart() && self.kustomization().is_none()
+    }
+}

@@ -1,0 +1,284 @@
+//! The chart of a bundle, with the values of one target.
+//!
+//! Source: Fleet's `internal/bundlereader/resources.go`, and `preprocessHelmValues` in `internal/cmd/controller/target`.
+
+use std::fs;
+use std::sync::Arc;
+
+use cluster::DEFAULT_NAMESPACE;
+use serde_json::Value;
+
+use crate::helm::charts::ChartName;
+use crate::helm::template::{self, HelmOptions};
+use crate::model::json::{list, plain, text, texts};
+use crate::model::object::Object;
+use crate::model::reason::{Cause, Reason};
+use crate::releases::fleet::bundle::Options;
+use crate::releases::fleet::kustomization;
+use crate::releases::fleet::load::in_namespace;
+use crate::releases::placeholder;
+use crate::releases::post_render::Changes;
+use crate::releases::release::{Chart, Deployed, Release};
+use crate::releases::repository::Repository;
+use crate::releases::values::{Given, Values};
+
+/// The beginning of a value that Fleet replaces by a label of the cluster.
+const LABEL: &str = "global.fleet.clusterLabels.";
+/// The longest name of a release.
+const MAX_NAME: usize = 53;
+
+/// Reads the release of a target.
+pub(crate) fn release(
+    object: &Arc<Object>,
+    value: &Value,
+    repository: &Repository<'_>,
+) -> Result<Deployed, Reason> {
+    let folder = repository
+        .beside_input(object, ".".as_ref())
+        .ok_or("its folder cannot be read")?;
+    let target = text(value, "/spec/target").unwrap_or_default();
+    let options = Options {
+        file: value,
+        target,
+        folder: &folder,
+    };
+    let is_on = |field: &str| {
+        let mut layers = options.layers().into_iter();
+        layers.any(|layer| {
+            value.pointer(&format!("{layer}/helm/{field}")) == Some(&Value::Bool(true))
+        })
+    };
+
+    let mut deployed = Deployed::default();
+    let mut values = own_values(object, options, repository)?;
+    let has_placeholders = fill_all(&mut values, !is_on("disablePreProcess"));
+    if has_placeholders {
+        let note = "judged with placeholders for the values that each cluster supplies";
+        deployed.notes.push(note.to_owned());
+    }
+    values.extend(values_from(
+        object,
+        options,
+        repository,
+        &mut deployed.notes,
+    )?);
+
+    let mut changes = Changes::new(object, &folder);
+    if let Some(kustomization) = options.kustomization() {
+        changes = kustomization::after_chart(changes, options, &kustomization)?;
+    }
+
+    deployed.releases.push(Release {
+        name: options
+            .text("/helm/releaseName")
+            .map_or_else(|| default_name(object), str::to_owned),
+        namespace: options.namespace().unwrap_or(DEFAULT_NAMESPACE).to_owned(),
+        chart: chart(object, options, repository)?,
+        values,
+        options: HelmOptions {
+            skips_schema: is_on("skipSchemaValidation"),
+            has_placeholders,
+            ..HelmOptions::default()
+        },
+        place: object.place(""),
+        changes: Some(Arc::new(in_namespace(changes, options))),
+    });
+    Ok(deployed)
+}
+
+/// Returns the name of the bundle. Fleet puts the name of the `GitRepo` and the path before it, which changes no verdict.
+fn default_name(object: &Object) -> String {
+    let name = object
+        .identity
+        .name
+        .as_deref()
+        .unwrap_or_default()
+        .to_lowercase();
+    let name: String = name
+        .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+        .chars()
+        .take(MAX_NAME)
+        .collect();
+    name.trim_matches('-').to_owned()
+}
+
+fn chart(
+    object: &Object,
+    options: Options<'_>,
+    repository: &Repository<'_>,
+) -> Result<Chart, Reason> {
+    let name = options.text("/helm/chart").unwrap_or_default();
+    let address = options.text("/helm/repo");
+    let named = |(address, name): (&str, &str)| {
+        let version = options
+            .file
+            .pointer(&options.pointer("/helm/version"))
+            .filter(|version| !version.is_null());
+        Chart::Named(ChartName {
+            repository: address.trim_end_matches('/').to_owned(),
+            name: name.to_owned(),
+            version: version.map(plain).unwrap_or_default(),
+        })
+    };
+
+    // The address in a registry ends with the name of the chart.
+    let whole = if name.is_empty() {
+        address.unwrap_or_default()
+    } else {
+        name
+    };
+    if let Some(parts) = whole
+        .trim_end_matches('/')
+        .rsplit_once('/')
+        .filter(|_| whole.starts_with("oci://"))
+    {
+        return Ok(named(parts));
+    }
+    if let Some(address) = address {
+        return Ok(named((address, name)));
+    }
+
+    let folder = repository.beside(object, options.folder, name);
+    let Some(folder) = folder.filter(|folder| folder.join(template::FILE).is_file()) else {
+        let text = format!("its chart {name} is not a folder of this repository");
+        return Err(Reason::new(Cause::OtherRepository, text));
+    };
+    let shown = repository.shown(object, &folder);
+    Ok(Chart::Folder(folder, shown))
+}
+
+/// Returns the values in the bundle. Files count more than `values`, and the target counts more than the bundle.
+fn own_values(
+    object: &Arc<Object>,
+    options: Options<'_>,
+    repository: &Repository<'_>,
+) -> Result<Vec<Values>, Reason> {
+    let names_chart = text(options.file, "/helm/chart")
+        .or_else(|| text(options.file, "/helm/repo"))
+        .is_some();
+
+    let mut values = Vec::new();
+    for layer in options.layers() {
+        values.extend(Values::field(
+            object,
+            options.file,
+            "",
+            &format!("{layer}/helm/values"),
+        ));
+        // Fleet reads the files at the top only beside the name of a chart.
+        if layer.is_empty() && !names_chart {
+            continue;
+        }
+
+        for name in texts(options.file, &format!("{layer}/helm/valuesFiles")) {
+            let missing = || Reason::new(Cause::MissingFile, format!("there is no file {name}"));
+            let file = repository
+                .beside(object, options.folder, name)
+                .filter(|file| file.is_file())
+                .ok_or_else(missing)?;
+            let text = fs::read(&file).map_err(|_| missing())?;
+            values.push(Values::file(
+                object.input,
+                &repository.shown(object, &file),
+                text,
+            )?);
+        }
+    }
+    Ok(values)
+}
+
+/// Returns the values of `valuesFrom`. It adds a note for each that is not in the manifests.
+fn values_from(
+    object: &Object,
+    options: Options<'_>,
+    repository: &Repository<'_>,
+    notes: &mut Vec<String>,
+) -> Result<Vec<Values>, Reason> {
+    let layers = options.layers().into_iter();
+    let sources = layers.flat_map(|layer| list(options.file, &format!("{layer}/helm/valuesFrom")));
+
+    let mut values = Vec::new();
+    for source in sources {
+        for (kind, field) in [("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")] {
+            let Some(name) = text(&source[field], "/name") else {
+                continue;
+            };
+            let key = text(&source[field], "/key").unwrap_or("values.yaml");
+            let data = if kind == "Secret" {
+                "stringData"
+            } else {
+                "data"
+            };
+
+            let found = repository.find(
+                object,
+                kind,
+                name,
+                text(&source[field], "/namespace").or(options.namespace()),
+            );
+            match found.and_then(|(found, value)| Some((found, value[data][key].as_str()?))) {
+                Some((found, text)) => {
+                    values.push(Values::text(found, &format!("/{data}/{key}"), text)?)
+                }
+                None => notes.push(format!(
+                    "judged without the values of the {kind} {name}, which cannot be read here"
+                )),
+            }
+        }
+    }
+    Ok(values)
+}
+
+/// Puts placeholders where the values refer to the cluster. Returns whether there are any.
+fn fill_all(all: &mut [Values], has_templates: bool) -> bool {
+    let mut has_placeholders = false;
+    for values in all {
+        let mut filled = values.value.clone();
+        fill(&mut filled, has_templates);
+        if filled != values.value {
+            let text = filled.to_string();
+            has_placeholders |= placeholder::is_in(&text);
+            values.given = Given::File(text.into_bytes());
+            values.value = filled;
+        }
+    }
+    has_placeholders
+}
+
+fn fill(value: &mut Value, has_templates: bool) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(|item| fill(item, has_templates)),
+        Value::Object(fields) => fields
+            .values_mut()
+            .for_each(|field| fill(field, has_templates)),
+        Value::String(text) => match text.strip_prefix(LABEL) {
+            Some(label) => *text = placeholder::of(label),
+            None if has_templates => *text = without_templates(text),
+            None => {}
+        },
+        _ => {}
+    }
+}
+
+/// Replaces each `${ … }` by a placeholder. A text in backticks stands for itself.
+fn without_templates(text: &str) -> String {
+    let mut filled = String::new();
+    let mut rest = text;
+    while let Some((before, inside)) = rest.split_once("${") {
+        let literal = inside
+            .trim_start()
+            .strip_prefix('`')
+            .and_then(|quoted| quoted.split_once('`'));
+        let Some((action, after)) = literal.map_or(inside, |(_, after)| after).split_once('}')
+        else {
+            break;
+        };
+        filled.push_str(before);
+        filled.push_str(&literal.map_or_else(
+            || placeholder::of(action),
+            |(literal, _)| literal.to_owned(),
+        ));
+        rest = after;
+    }
+    filled + rest
+}
