@@ -233,7 +233,7 @@ fn queue(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Copies>, FieldError> {
         }
         None => Selector::everything(),
     };
-    let mut copies = Copies::new(pods, 1, 1, &field, "set spec.type to quorum");
+    let mut copies = Copies::new(pods, 1, 1, &field, "set the type of the Queue to quorum");
     if kind.is_none() {
         // The virtual host can have another default.
         copies.tolerated = None;
