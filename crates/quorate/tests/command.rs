@@ -604,8 +604,8 @@ fn the_last_screen_names_the_systems_that_fail_and_a_repeated_finding_stands_onc
     ]);
 
     let (_, text) = quorate(folder.path(), &["check", "."]);
-    let worst = "3 systems fail, the worst first:\n  ZooKeeper StatefulSet old/old: at any time\n  \
-                 ZooKeeper StatefulSet default/zk in dev, prod: if ";
+    let worst = "3 systems fail, the worst first:\n  Apache ZooKeeper StatefulSet old/old: at any time\n  \
+                 Apache ZooKeeper StatefulSet default/zk in dev, prod: if ";
     assert!(text.contains(worst), "{text}");
     assert_eq!(text.matches("/blocks-drains]").count(), 1, "{text}");
     assert!(text.contains("also: prod (prod/zk.yaml:"), "{text}");

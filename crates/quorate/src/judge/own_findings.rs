@@ -29,7 +29,10 @@ pub(crate) fn removed_api_version(applied: &Applied, position: usize) -> Option<
         removed.removed_in
     );
     // Charts choose the version by what the cluster serves, which `helm template` only knows if it is told.
-    let is_of_template = applied.objects[position].is_templated;
+    let written = &applied.objects[position];
+    let is_of_template = written.is_templated;
+    // If Quorate runs Helm itself, it passes these versions already.
+    let is_rendered_by_user = written.document().is_some() || &*written.file == sources::STDIN;
     Some(Diagnostic {
         level: if is_of_template {
             Level::Warning
@@ -38,7 +41,7 @@ pub(crate) fn removed_api_version(applied: &Applied, position: usize) -> Option<
         },
         why: format!("the API server refuses this {kind}"),
         advice: match removed.replacement {
-            Some(replacement) if is_of_template => {
+            Some(replacement) if is_of_template && is_rendered_by_user => {
                 format!(
                     "add --api-versions {replacement}/{kind} to `helm template`, or use apiVersion: {replacement}"
                 )

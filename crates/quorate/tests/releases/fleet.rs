@@ -139,7 +139,7 @@ fn a_target_builds_its_kustomization() {
     let report = check(folder(&files).path(), &["."]);
 
     assert_eq!(systems(&report), ["north StatefulSet default/zk 4"]);
-    assert_eq!(even(&report), ["zk/large/kustomization.yaml:2 -/zk"]);
+    assert_eq!(even(&report), ["zk/large/kustomization.yaml:2 default/zk"]);
 }
 
 #[test]

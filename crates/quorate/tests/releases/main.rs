@@ -130,6 +130,17 @@ spec:
 ";
 
 #[test]
+fn a_removed_version_in_a_template_needs_an_edit_and_no_flag() {
+    if !has_program(&["helm"]) {
+        return;
+    }
+    let budget = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: b }\n";
+    let report = with_chart("", &[("charts/zk/templates/budget.yaml", budget)]).to_string();
+    assert!(report.contains("\"use apiVersion: policy/v1"), "{report}");
+    assert!(!report.contains("--api-versions"), "{report}");
+}
+
+#[test]
 fn a_release_of_flux_is_judged_with_its_values() {
     if !has_program(&["helm"]) {
         return;

@@ -19,7 +19,7 @@ use crate::output::report::styles::Styles;
 use crate::output::report::text::{groups, listed, object_of, place, safe, safe_lines};
 
 /// The most environments or places that a line names for one finding.
-const REPEATS: usize = 8;
+const REPEATS: usize = 5;
 
 /// Writes the findings: those with errors first, and those of systems before others. Good practice takes one line for each workload,
 /// unless `all` is set.

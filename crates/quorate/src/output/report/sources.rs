@@ -21,7 +21,6 @@ pub(super) fn write(sources: &[&System], style: Style, out: &mut impl Write) -> 
         let has_one_help = matches!(source.cause, Some(Cause::MissingChart | Cause::NotRendered));
         (
             source.cause,
-            source.is_partial,
             source.reason.as_ref().filter(|_| are_few && !has_one_help),
         )
     });
@@ -44,7 +43,7 @@ pub(super) fn write(sources: &[&System], style: Style, out: &mut impl Write) -> 
             alike.iter().map(|source| source.name.clone()),
             voting.len().max(NAMES),
         );
-        let label = if first.is_partial {
+        let label = if alike.iter().all(|source| source.is_partial) {
             "judged in part"
         } else {
             "not judged"
