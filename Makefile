@@ -130,7 +130,7 @@ e2e: modules ## run the modules in the real policy-server and kwctl, asked by a 
 	@$(PROOF) -- e2e $(ARGS)
 
 # ARGS="drains" records one file; ARGS="--case TEXT" prints the cases whose names contain this.
-record: toolchain ## record what a real Kubernetes control plane does, for make test (QUORATE_CLUSTER_BIN)
+record: toolchain ## record what a real Kubernetes control plane and real databases do, for make test (QUORATE_CLUSTER_BIN)
 	$(call say,building the recorder: proof/)
 	@$(PROOF) -- record $(ARGS)
 

@@ -34,6 +34,7 @@ mod reviews;
 mod run;
 mod settings;
 pub mod strict;
+pub mod systems;
 mod world;
 
 use std::env;

@@ -58,7 +58,7 @@ fn findings(file: &str) -> BTreeSet<(String, String)> {
 
 #[test]
 fn sound_systems_have_no_findings() {
-    for (system, _) in BROKEN {
+    for system in BROKEN.map(|(system, _)| system).iter().chain(&["redis"]) {
         assert_eq!(
             findings(&format!("{system}-sound.yaml")),
             BTreeSet::new(),

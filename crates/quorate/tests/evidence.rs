@@ -13,7 +13,7 @@ use quorate::{Checker, Config, Report};
 use serde_json::Value;
 
 /// The verdicts of each sound bundle, in the order of the rows: `s` for survives, `?` for unknown.
-const SOUND: [(&str, &str); 9] = [
+const SOUND: [(&str, &str); 10] = [
     ("control-plane", "s?ssss"),
     ("etcd", "s?ssss"),
     ("galera", "s?sss?"),
@@ -21,6 +21,7 @@ const SOUND: [(&str, &str); 9] = [
     ("mongodb", "s?ssss"),
     ("nats", "s?ssss"),
     ("rabbitmq", "s?ssss"),
+    ("redis", "s?ssss"),
     ("vault", "s?sss?"),
     ("zookeeper", "s?ssss"),
 ];

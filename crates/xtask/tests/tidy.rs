@@ -23,6 +23,7 @@ const OTHER_DATA: &[&str] = &[
     "released",
     "strict",
     "survives",
+    "systems",
 ];
 
 /// The licences that may be linked, as SPDX names them. They require no more than a notice from a distributor.

@@ -1,11 +1,12 @@
-//! `make record`: writes into `test-data/recorded` what Kubernetes does with many objects. `make test` compares the
-//! rules with these files.
+//! `make record`: writes into `test-data/recorded` what Kubernetes does with many objects, and what real systems do
+//! when their members stop. `make test` compares the rules and the map with these files.
 
 mod admission;
 mod drains;
 mod nodes;
 mod objects;
 mod separation;
+mod systems;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -37,13 +38,13 @@ const LEAN: [(&str, &str); 2] = [
     ),
 ];
 
-/// Record what a Kubernetes control plane does, for the tests in crates/builtin/tests/kubernetes
+/// Record what a Kubernetes control plane and real systems do, for `make test`
 #[derive(clap::Args)]
 pub struct Args {
     /// The recordings to make. Without a name, all of them
     #[arg(value_name = "NAME")]
     names: Vec<String>,
-    /// Only print what happens with the subjects whose names contain this, and write no file
+    /// Only print what happens with the subjects whose names contain this, and write no file. `systems` updates their lines
     #[arg(long, value_name = "TEXT")]
     case: Option<String>,
 }
@@ -114,7 +115,7 @@ pub async fn run(args: &Args) -> Result<bool> {
     let names: Vec<_> = RECORDINGS
         .iter()
         .map(|recording| recording.name)
-        .chain([nodes::NAME])
+        .chain([nodes::NAME, systems::NAME])
         .collect();
     if let Some(unknown) = args
         .names
@@ -128,6 +129,12 @@ pub async fn run(args: &Args) -> Result<bool> {
     }
     let is_wanted =
         |wanted: &str| args.names.is_empty() || args.names.iter().any(|name| name == wanted);
+    if is_wanted(systems::NAME) {
+        let is_whole = systems::record(args.case.as_deref()).await?;
+        if args.names == [systems::NAME] {
+            return Ok(is_whole);
+        }
+    }
     if is_wanted(nodes::NAME) {
         nodes::record(args.case.as_deref()).await?;
     }

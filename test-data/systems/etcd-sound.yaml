@@ -1,0 +1,3 @@
+# The sound bundle, without a change.
+system: etcd
+bundle: ensembles/etcd-sound.yaml

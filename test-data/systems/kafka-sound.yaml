@@ -1,0 +1,3 @@
+# The sound bundle, without a change.
+system: kafka
+bundle: ensembles/kafka-sound.yaml

@@ -1,0 +1,3 @@
+# The sound bundle, without a change.
+system: nats
+bundle: ensembles/nats-sound.yaml

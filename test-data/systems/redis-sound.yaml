@@ -1,0 +1,3 @@
+# The sound bundle, without a change.
+system: redis
+bundle: ensembles/redis-sound.yaml

@@ -1,0 +1,3 @@
+# The sound bundle, without a change.
+system: zookeeper
+bundle: ensembles/zookeeper-sound.yaml
