@@ -1,5 +1,5 @@
-# Replicas copy from the master, but nothing is left after all have stopped.
-# verdict: redis fullRestart fails|unknown
+# A master that comes back empty stays the master, and its replicas copy the empty data.
+# verdict: redis podReplaced,drain,update,fullRestart fails|unknown
 # verdict: redis nodeFails survives
 apiVersion: v1
 kind: Service

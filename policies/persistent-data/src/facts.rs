@@ -159,7 +159,10 @@ impl Server<'_, '_> {
     /// States that data is deleted with the pod. Members with all data copy it from each other, unless all stop.
     fn temporary(&self, reason: String, fix: String, is_certain: bool) {
         let storage = self.system.storage();
-        let is_copied = storage.full_copies && storage.needed.is_none() && self.members > 2;
+        let is_copied = storage.full_copies
+            && storage.needed.is_none()
+            && self.members > 2
+            && !self.keeps_log_without_data();
         let statement = if is_certain || !self.findings.is_empty() {
             Statement::at_risk(Fact::Data, reason, fix)
         } else {
@@ -177,6 +180,18 @@ impl Server<'_, '_> {
         } else {
             self.say(statement);
         }
+    }
+
+    /// Returns whether another directory outlives the main one. A new pod then is not empty, and can refuse to start.
+    fn keeps_log_without_data(&self) -> bool {
+        let all = directories(self.launch, &self.traces, self.system, false);
+        let lasts = |is_main| {
+            all.iter().any(|directory| {
+                directory.kept.is_main == is_main
+                    && matches!(directory.home(&self.mounts), Home::Lasting(_))
+            })
+        };
+        lasts(false) && !lasts(true)
     }
 
     /// Judges a system of which the catalogue knows only the usual directories, or none.
