@@ -2041,6 +2041,17 @@ spec:
 }
 
 #[test]
+fn the_tests_of_junit_have_different_names() {
+    let both = format!("{REMOVED}  namespace: a\n---\n{REMOVED}  namespace: b\n");
+    let folder = folder(&[("jobs.yaml", both.as_bytes())]);
+    let (_, text) = quorate(folder.path(), &["check", "--format", "junit", "."]);
+    for namespace in ["a", "b"] {
+        let name = format!("CronJob old: quorate/removed-api-version ({namespace}");
+        assert!(text.contains(&name), "{text}");
+    }
+}
+
+#[test]
 fn each_format_goes_to_its_file() {
     let folder = folder(&[("a,b.yaml", REMOVED.as_bytes())]);
     let arguments = [
@@ -2087,6 +2098,6 @@ fn each_format_goes_to_its_file() {
     let gitlab: Value = serde_json::from_str(&read("a.json")).unwrap();
     assert_eq!(
         gitlab[0]["location"],
-        json!({ "path": "a%2Cb.yaml", "lines": { "begin": 1 } })
+        json!({ "path": "a,b.yaml", "lines": { "begin": 1 } })
     );
 }
