@@ -11,6 +11,7 @@ mod clickhouse;
 mod cloud_native_pg;
 pub mod codes;
 pub mod copies;
+pub mod cordon;
 mod created;
 mod declarations;
 mod declared;

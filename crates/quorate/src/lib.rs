@@ -46,7 +46,7 @@ pub use config::file::{Config, FILE as CONFIG_FILE};
 pub use host::cases;
 pub use judge::own_findings::REMOVED_API_VERSION;
 pub use map::drains::Drains;
-pub use map::nodes::{Blocker, Cost, Loss, Name, NodeState, Shared};
+pub use map::nodes::{Blocker, Cost, Hold, HoldKind, Loss, Name, NodeState, Shared};
 pub use model::diagnostic::{CHECKER, Diagnostic};
 pub use model::effect::Outcome;
 pub use model::preset::Preset;

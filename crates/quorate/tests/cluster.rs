@@ -358,3 +358,239 @@ fn a_drain_costs_the_data_of_a_database_in_a_deployment() {
     let claim = json!({ "name": "data", "persistentVolumeClaim": { "claimName": "db" } });
     assert_eq!(costs(claim), []);
 }
+
+/// Returns a pod of a ReplicaSet on n1 with these fields, beside a budget for other pods.
+fn web(fields: &Value) -> [Value; 2] {
+    let mut web = pod("web-0", "n1", "ReplicaSet", true);
+    for (part, fields) in fields.as_object().unwrap() {
+        let fields = fields.as_object().unwrap().clone();
+        web[part].as_object_mut().unwrap().extend(fields);
+    }
+    [web, budget("b", "b", [1, 1, 1])]
+}
+
+#[test]
+fn no_node_is_safe_without_the_stateful_sets() {
+    let items = [
+        pod("zk-0", "n1", "StatefulSet", true),
+        pod("web-0", "n2", "ReplicaSet", true),
+        budget("b", "b", [1, 1, 1]),
+    ];
+    assert_eq!(answers(&drains(&items)), [("n1", None), ("n2", None)]);
+    says(&items, &["a/zk-0: its StatefulSet zk was not read"]);
+}
+
+#[test]
+fn annotations_for_autoscalers_are_named() {
+    for (key, value, who) in [
+        ("karpenter.sh/do-not-disrupt", "true", "Karpenter"),
+        (
+            "cluster-autoscaler.kubernetes.io/safe-to-evict",
+            "false",
+            "the Cluster Autoscaler",
+        ),
+    ] {
+        let items = web(&json!({ "metadata": { "annotations": { key: value } } }));
+        says(
+            &items,
+            &[&format!(
+                "n1 yes, but a/web-0: it has {key}: \"{value}\", so {who}"
+            )],
+        );
+    }
+
+    let allowed = json!({ "cluster-autoscaler.kubernetes.io/safe-to-evict": "true" });
+    let items = web(&json!({ "metadata": { "annotations": allowed } }));
+    assert!(drains(&items).nodes[0].held_by.is_empty());
+
+    let annotations = json!({ "karpenter.sh/do-not-disrupt": "true" });
+    let node = json!({ "apiVersion": "v1", "kind": "Node", "metadata": { "name": "n1", "annotations": annotations } });
+    says(
+        &[&items[..], &[node]].concat(),
+        &["n1 yes, but the node has karpenter.sh/do-not-disrupt"],
+    );
+}
+
+#[test]
+fn a_finalizer_holds_a_deleted_pod() {
+    let deleted = |finalizer| {
+        web(
+            &json!({ "metadata": { "deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": [finalizer] } }),
+        )
+    };
+    says(
+        &deleted("example.com/cleanup"),
+        &[
+            "n1 not known a/web-0: it was deleted, but the finalizer example.com/cleanup still holds it",
+        ],
+    );
+    let of_a_job = drains(&deleted("batch.kubernetes.io/job-tracking"));
+    assert_eq!(answers(&of_a_job), [("n1", Some(true))]);
+}
+
+#[test]
+fn a_drain_evicts_the_daemons_of_other_groups() {
+    let mut items = [
+        pod("agent-0", "n1", "DaemonSet", true),
+        budget("agent", "agent", [0, 1, 1]),
+    ];
+    assert_eq!(answers(&drains(&items)), [("n1", Some(true))]);
+    items[0]["metadata"]["ownerReferences"][0]["apiVersion"] = "apps.kruise.io/v1alpha1".into();
+    assert_eq!(answers(&drains(&items)), [("n1", Some(false))]);
+}
+
+#[test]
+fn longhorn_and_the_operator_of_zalando_react_to_a_cordon() {
+    for (key, value, reaction) in [
+        (
+            "longhorn.io/component",
+            "instance-manager",
+            "Longhorn deletes this budget",
+        ),
+        (
+            "spilo-role",
+            "master",
+            "it is the primary, so the Zalando operator",
+        ),
+    ] {
+        let [protected, _] =
+            web(&json!({ "metadata": { "labels": { "app": "web", key: value } } }));
+        let replica = pod("web-1", "n2", "ReplicaSet", true);
+        let items = [protected, replica, budget("web", "web", [0, 2, 2])];
+        says(
+            &items,
+            &[&format!("n1 not known a/web-0: {reaction}"), "n2 no "],
+        );
+    }
+}
+
+#[test]
+fn a_budget_that_cannot_be_computed_gives_its_reason() {
+    let mut failed = budget("web", "web", [0, 0, 0]);
+    failed["status"]["conditions"] = json!([
+        { "type": "DisruptionAllowed", "status": "False", "reason": "SyncFailed", "message": "no scale subresource" },
+    ]);
+    says(
+        &[pod("web-0", "n1", "ReplicaSet", true), failed],
+        &["n1 no a/web-0: Kubernetes cannot compute the budget: no scale subresource"],
+    );
+}
+
+#[test]
+fn a_pending_member_is_named() {
+    let mut items = placed(&["n1", "n2", ""]);
+    items[3]["status"] = json!({ "phase": "Pending" });
+    items[4] = budget("zk", "zk", [0, 2, 2]);
+    says(
+        &items,
+        &[
+            "and there are 2, because zk-2 is Pending",
+            "repair zk-2 before",
+        ],
+    );
+}
+
+#[test]
+fn a_volume_holds_its_node_if_no_other_node_fits() {
+    let held = |second_zone: &str| {
+        let claim = json!({ "name": "data", "persistentVolumeClaim": { "claimName": "data" } });
+        let mut items = web(&json!({ "spec": { "volumes": [claim] } })).to_vec();
+        for (name, zone) in [("n1", "a"), ("n2", second_zone)] {
+            items.push(json!({ "apiVersion": "v1", "kind": "Node", "metadata": { "name": name, "labels": { "zone": zone } } }));
+        }
+        let term =
+            json!({ "matchExpressions": [{ "key": "zone", "operator": "In", "values": ["a"] }] });
+        items.push(json!({ "apiVersion": "v1", "kind": "PersistentVolume", "metadata": { "name": "disk" },
+            "spec": { "claimRef": { "namespace": "a", "name": "data" }, "nodeAffinity": { "required": { "nodeSelectorTerms": [term] } } } }));
+        drains(&items).nodes[0].held_by.len()
+    };
+    assert_eq!((held("a"), held("b")), (0, 1));
+}
+
+/// Returns what `quorate cluster` prints with a kubectl that lists these objects. `script` runs before it answers.
+#[cfg(unix)]
+fn with_kubectl(items: &[Value], script: &str, arguments: &[&str]) -> String {
+    use std::os::unix::fs::PermissionsExt;
+
+    let folder = tempfile::tempdir().unwrap();
+    let mut answers = String::new();
+    for (resource, kind) in [
+        ("pods", "Pod"),
+        ("statefulsets.apps", "StatefulSet"),
+        ("poddisruptionbudgets.policy", "PodDisruptionBudget"),
+        ("rabbitmqclusters.rabbitmq.com", "RabbitmqCluster"),
+    ] {
+        let items: Vec<&Value> = items.iter().filter(|item| item["kind"] == kind).collect();
+        answers += &[
+            "  ",
+            resource,
+            ") echo '",
+            &json!({ "items": items }).to_string(),
+            "';;\n",
+        ]
+        .concat();
+    }
+    let kubectl = folder.path().join("kubectl");
+    let text = format!(
+        "#!/bin/sh\n{script}\n[ $1 = get ] || exit 0\ncase $2 in\n{answers}  *) echo '{{\"items\": []}}';;\nesac\n"
+    );
+    std::fs::write(&kubectl, text).unwrap();
+    std::fs::set_permissions(&kubectl, std::fs::Permissions::from_mode(0o755)).unwrap();
+
+    let output = std::process::Command::new(env!("CARGO_BIN_EXE_quorate"))
+        .arg("cluster")
+        .args(arguments)
+        .env("PATH", folder.path())
+        .output()
+        .unwrap();
+    let text = String::from_utf8(output.stdout).unwrap();
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(unix)]
+#[test]
+fn the_report_says_only_what_kubectl_could_read() {
+    let items = placed(&["n1", "n2", "n3"]);
+    let forbid = |resource: &str| {
+        format!(
+            "if [ $2 = {resource} ]; then echo 'E1225 a line of the log' >&2; echo 'Error from server (Forbidden): no' >&2; exit 1; fi"
+        )
+    };
+    let assert_says = |text: String, expected: &[&str]| {
+        assert!(
+            expected.iter().all(|part| text.contains(part)),
+            "{expected:?}: {text}"
+        );
+    };
+
+    assert_says(with_kubectl(&items, "", &[]), &["n1 yes", "drained fails"]);
+    assert_says(
+        with_kubectl(&items, "", &["--namespace", "a"]),
+        &["n1 not known", "not read: pods of other namespaces"],
+    );
+    assert_says(
+        with_kubectl(&items, &forbid("poddisruptionbudgets.policy"), &[]),
+        &[
+            "n1 not known",
+            "drained not known",
+            "poddisruptionbudgets.policy: Error from server (Forbidden)",
+        ],
+    );
+    // The role of an earlier release does not allow this resource.
+    assert_says(
+        with_kubectl(&items, &forbid("persistentvolumes"), &[]),
+        &["n1 yes"],
+    );
+
+    let broker = json!({ "apiVersion": "rabbitmq.com/v1beta1", "kind": "RabbitmqCluster",
+        "metadata": { "name": "queue", "namespace": "a" }, "spec": { "replicas": 3 } });
+    let broken_api = "if [ $1 = api-resources ]; then echo 'rabbitmqclusters rmq rabbitmq.com/v1beta1 true RabbitmqCluster'; \
+        echo 'error: unable to retrieve the complete list of server APIs' >&2; exit 1; fi";
+    assert_says(
+        with_kubectl(&[&items[..], &[broker]].concat(), broken_api, &[]),
+        &[
+            "RabbitmqCluster a/queue",
+            "not read: some API groups: error: unable",
+        ],
+    );
+}

@@ -13,7 +13,7 @@ use crate::model::object::KindFilter;
 use crate::program::on_path;
 
 /// The built-in kinds that the rules and the analysis of drains read.
-const RESOURCES: [&str; 10] = [
+const RESOURCES: [&str; 16] = [
     "nodes",
     "pods",
     "poddisruptionbudgets.policy",
@@ -24,6 +24,12 @@ const RESOURCES: [&str; 10] = [
     "horizontalpodautoscalers.autoscaling",
     "limitranges",
     "configmaps",
+    "namespaces",
+    "resourcequotas",
+    "networkpolicies.networking.k8s.io",
+    "persistentvolumeclaims",
+    "persistentvolumes",
+    "storageclasses.storage.k8s.io",
 ];
 
 /// A kind of object that could not be read.
@@ -57,6 +63,13 @@ pub struct Target {
     pub kubeconfig: Option<OsString>,
 }
 
+/// The result of one run of kubectl.
+struct Answer {
+    text: Vec<u8>,
+    /// The reason why it failed.
+    failure: Option<String>,
+}
+
 /// Reads the objects of a cluster: some built-in kinds, and the `wanted` custom resources.
 ///
 /// # Errors
@@ -64,7 +77,7 @@ pub struct Target {
 pub fn read(target: &Target, wanted: KindFilter) -> Result<(Input, Vec<NotRead>)> {
     let kubectl = on_path("kubectl")
         .context("kubectl is not on the PATH; with `-f FILE`, Quorate reads a dump")?;
-    let run = |words: &[&str]| -> Result<Vec<u8>, String> {
+    let run = |words: &[&str]| -> Answer {
         let mut command = Command::new(&kubectl);
         for (flag, value) in [
             ("--context", &target.context),
@@ -72,47 +85,49 @@ pub fn read(target: &Target, wanted: KindFilter) -> Result<(Input, Vec<NotRead>)
         ] {
             command.args(value.iter().flat_map(|value| [OsStr::new(flag), value]));
         }
-        let output = command
-            .args(words)
-            .stdin(Stdio::null())
-            .output()
-            .map_err(|error| error.to_string())?;
-        let errors = String::from_utf8_lossy(&output.stderr);
-        let reason = || {
-            errors
-                .lines()
-                .find(|line| !line.trim().is_empty())
-                .unwrap_or("it gives no reason")
-                .to_owned()
-        };
-        if output.status.success() {
-            Ok(output.stdout)
-        } else {
-            Err(reason())
+        match command.args(words).stdin(Stdio::null()).output() {
+            Ok(output) => Answer {
+                failure: (!output.status.success())
+                    .then(|| reason(&String::from_utf8_lossy(&output.stderr))),
+                text: output.stdout,
+            },
+            Err(error) => Answer {
+                text: Vec::new(),
+                failure: Some(error.to_string()),
+            },
         }
     };
     let namespace = match &target.namespace {
         Some(name) => format!("--namespace={}", name.display()),
         None => "--all-namespaces".to_owned(),
     };
+
+    // If an aggregated API is down, kubectl fails, but still prints the resources of all other groups.
+    let table = run(&["api-resources", "--no-headers", "--verbs=list"]);
     let mut resources: Vec<String> = RESOURCES.map(str::to_owned).to_vec();
-    let mut not_read = Vec::new();
-    match run(&["api-resources", "--no-headers", "--verbs=list"]) {
-        Ok(table) => resources.extend(custom_resources(&String::from_utf8_lossy(&table), wanted)),
-        Err(reason) => not_read.push(NotRead {
-            resource: "custom resources".to_owned(),
-            reason,
-        }),
-    }
+    resources.extend(custom_resources(
+        &String::from_utf8_lossy(&table.text),
+        wanted,
+    ));
+    let lost = if table.text.is_empty() {
+        "custom resources"
+    } else {
+        "some API groups"
+    };
+    let mut not_read = Vec::from_iter(table.failure.map(|reason| NotRead::new(lost, &reason)));
+
     let answers: Vec<_> = resources
         .par_iter()
         .map(|name| run(&["get", name, "--output=json", &namespace]))
         .collect();
     let mut items = Vec::new();
     for (resource, answer) in resources.into_iter().zip(answers) {
-        let list = answer.and_then(|text| {
-            serde_json::from_slice::<Value>(&text).map_err(|error| error.to_string())
-        });
+        let list = match answer.failure {
+            Some(reason) => Err(reason),
+            None => {
+                serde_json::from_slice::<Value>(&answer.text).map_err(|error| error.to_string())
+            }
+        };
         match list {
             Ok(mut list) => items.extend(
                 list["items"]
@@ -129,6 +144,11 @@ pub fn read(target: &Target, wanted: KindFilter) -> Result<(Input, Vec<NotRead>)
             .map_or("there are no objects", |kind| &kind.reason);
         bail!("kubectl reads nothing: {first}");
     }
+    if target.namespace.is_some() {
+        let reason = "a drain evicts them too, so leave out --namespace for an answer about nodes";
+        not_read.push(NotRead::new("pods of other namespaces", reason));
+    }
+
     let text = json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string();
     Ok((
         Input {
@@ -138,6 +158,19 @@ pub fn read(target: &Target, wanted: KindFilter) -> Result<(Input, Vec<NotRead>)
         },
         not_read,
     ))
+}
+
+/// Returns the error in the messages of kubectl. Lines of its log, such as `E1225 10:00:00 …`, and warnings come before it.
+fn reason(messages: &str) -> String {
+    let mut lines = messages
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty());
+    let error = lines
+        .clone()
+        .find(|line| line.starts_with("error") || line.starts_with("Error"));
+    let reason = error.or(lines.next_back());
+    reason.unwrap_or("it gives no reason").to_owned()
 }
 
 /// Returns the `wanted` custom resources in a table of `kubectl api-resources`.

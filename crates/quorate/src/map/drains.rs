@@ -7,14 +7,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use foldhash::HashMap;
+use operators::cordon::{REACTIONS, Reaction};
 use policy::Disruption;
 use serde::Serialize;
 use sources::{NotRead, Object};
 use workload::selector::Answer;
 
 use crate::map::nodes::{Blocker, Cost, Loss, Name, NodeState, Shared};
-use crate::map::state::{BUDGETS, Budget, NodeWithPods, PODS, Pod, State};
-use crate::map::today;
+use crate::map::state::{
+    BUDGETS, Budget, DEPLOYMENTS, NodeWithPods, PODS, Phase, Pod, STATEFUL_SETS, State,
+};
+use crate::map::{holds, today};
 use crate::model::effect::Effect;
 use crate::model::system::System;
 
@@ -39,6 +42,7 @@ impl Drains {
     ) -> Self {
         let values: Vec<_> = objects.iter().map(|object| object.value()).collect();
         let state = State::read(objects.iter().zip(&values), systems);
+        let is_dump = not_read.is_none();
         let not_read = not_read.unwrap_or_else(|| state.missing());
         let knows = |resource| {
             not_read
@@ -48,7 +52,7 @@ impl Drains {
         let simulation = Simulation {
             state: &state,
             systems,
-            knows_pods: knows(PODS),
+            knows_workloads: [PODS, STATEFUL_SETS, DEPLOYMENTS].into_iter().all(knows),
             knows_budgets: knows(BUDGETS),
         };
         let nodes: Vec<_> = state
@@ -57,6 +61,10 @@ impl Drains {
             .map(|(name, node)| simulation.drain(name, node))
             .collect();
         let all_nodes_in_turn = simulation.in_turn(&nodes);
+        // A dump without budgets may come from a cluster that has none, so its rows follow the objects.
+        if !is_dump && !knows(BUDGETS) {
+            today::forget_budgets(systems);
+        }
         today::add(&state, &nodes, systems);
         Self {
             nodes,
@@ -108,20 +116,21 @@ impl Obstacle {
 struct Simulation<'a> {
     state: &'a State<'a>,
     systems: &'a [System],
-    /// Whether the pods were read.
-    knows_pods: bool,
+    /// Whether the pods of all namespaces and their workloads were read.
+    knows_workloads: bool,
     /// Whether the budgets were read.
     knows_budgets: bool,
 }
 
 impl Simulation<'_> {
     fn drain(&self, name: &str, node: &NodeWithPods<'_>) -> NodeState {
-        let (mut blocked_by, mut can_be_drained) = (Vec::new(), self.knows_pods.then_some(true));
+        let (mut blocked_by, mut can_be_drained) =
+            (Vec::new(), self.knows_workloads.then_some(true));
         let mut spent = HashMap::default();
         // By system: its members on the node, and how many ready ones are evicted at once.
         let mut present: BTreeMap<usize, (Vec<String>, Option<i64>)> = BTreeMap::new();
         for pod in node.pods.iter().filter(|pod| !pod.is_left) {
-            let mut answer = self.evict(pod, &mut spent);
+            let answer = self.evict(pod, &mut spent);
             if let Some(system) = pod.system {
                 let (pods, evicted) = present.entry(system).or_default();
                 pods.push(pod.name.to_owned());
@@ -129,10 +138,7 @@ impl Simulation<'_> {
                     *evicted.get_or_insert(0) += i64::from(pod.is_ready);
                 }
             }
-            if answer.is_ok() && node.is_unreachable {
-                let reason = "the node does not answer, so the pod ends only if it comes back";
-                answer = Err(Obstacle::possible(None, reason));
-            }
+            let answer = answer.and_then(|()| after_eviction(pod, node));
 
             if let Err(Obstacle {
                 is_certain,
@@ -182,6 +188,7 @@ impl Simulation<'_> {
             name: name.to_owned(),
             can_be_drained,
             blocked_by,
+            held_by: holds::of(self.state, name, node),
             costs,
             shared_by,
             pauses,
@@ -207,7 +214,8 @@ impl Simulation<'_> {
             for pod in node
                 .pods
                 .iter()
-                .filter(|pod| !pod.is_left && (!pod.is_ready || node.repels(pod)))
+                .filter(|pod| !pod.is_left && pod.phase != Phase::Finished)
+                .filter(|pod| !pod.is_ready || node.repels(pod))
             {
                 for budget in self.budgets(pod) {
                     // The new pod needs room elsewhere.
@@ -258,11 +266,11 @@ impl Simulation<'_> {
         pod: &Pod<'_>,
         spent: &mut HashMap<&'a Name, i64>,
     ) -> Result<(), Obstacle> {
-        if pod.owner.is_none() {
+        if pod.owner.is_none() && pod.phase != Phase::Finished {
             let reason = "no controller starts it again, so kubectl drain refuses without --force";
             return Err(Obstacle::certain(None, reason));
         }
-        if pod.is_free {
+        if pod.phase != Phase::Running {
             return Ok(());
         }
         if !self.knows_budgets {
@@ -293,41 +301,81 @@ impl Simulation<'_> {
             return Ok(());
         }
 
-        // <https://cloudnative-pg.io/documentation/current/kubernetes_upgrade/>
-        let is_peer = |other: &Pod<'_>| {
-            other.is_ready
-                && other.name != pod.name
-                && (other.namespace, other.owner) == (pod.namespace, pod.owner)
-        };
-        if pod.labels.value("cnpg.io/instanceRole") == Some("primary")
-            && self
-                .state
-                .nodes
-                .values()
-                .flat_map(|node| &node.pods)
-                .any(is_peer)
-        {
-            let reason = "it is the primary, so CloudNativePG must first switch over to an instance on another node";
-            return Err(Obstacle::possible(Some(budget), reason));
-        }
+        Err(self.refusal(pod, budget))
+    }
 
+    /// Returns why a budget refuses the eviction of a pod, and whether that lasts.
+    fn refusal(&self, pod: &Pod<'_>, budget: &Budget) -> Obstacle {
         let Budget {
             required,
             healthy,
             allowed,
             ..
         } = budget;
-        let reason = match allowed {
-            0 if *required == 0 && !pod.is_ready => {
-                "it is not ready, and the budget holds it unless unhealthyPodEvictionPolicy is AlwaysAllow".to_owned()
-            }
-            0 => format!("the budget requires {required} ready pods, and there are {healthy}"),
-            _ => format!("the budget allows {allowed} at once, so another pod must first be ready on another node"),
+        if let Some(failure) = &budget.failure {
+            let reason = format!("Kubernetes cannot compute the budget: {failure}");
+            return Obstacle::certain(Some(budget), reason);
+        }
+        if let Some(reaction) = self.reaction_to_cordon(pod) {
+            return Obstacle::possible(Some(budget), reaction.reason);
+        }
+        if *allowed > 0 {
+            let reason = format!(
+                "the budget allows {allowed} at once, so another pod must first be ready on another node"
+            );
+            return Obstacle::possible(Some(budget), reason);
+        }
+        if *required == 0 && !pod.is_ready {
+            let reason = "it is not ready, and the budget holds it unless unhealthyPodEvictionPolicy is AlwaysAllow";
+            return Obstacle::certain(Some(budget), reason);
+        }
+
+        let pending = self.state.pending.iter().find(|other| {
+            other.namespace == pod.namespace
+                && budget.selector.matches(&other.labels) == Answer::Yes
+        });
+        let cause = pending.map(|pod| format!(", because {} is Pending", pod.name));
+        let reason = format!(
+            "the budget requires {required} ready pods, and there are {healthy}{}",
+            cause.unwrap_or_default()
+        );
+        Obstacle::certain(Some(budget), reason)
+    }
+
+    /// Returns the step by which an operator releases the pod after its node is cordoned.
+    fn reaction_to_cordon(&self, pod: &Pod<'_>) -> Option<Reaction> {
+        let is_replica = |other: &Pod<'_>| {
+            other.is_ready
+                && other.name != pod.name
+                && (other.namespace, other.owner) == (pod.namespace, pod.owner)
         };
-        Err(Obstacle {
-            is_certain: *allowed == 0,
-            budget: Some(budget.name.clone()),
-            reason,
+        let has_replica = || {
+            let mut pods = self.state.nodes.values().flat_map(|node| &node.pods);
+            pods.any(is_replica)
+        };
+        REACTIONS.into_iter().find(|reaction| {
+            let (key, value) = reaction.label;
+            pod.labels.value(key) == Some(value) && (!reaction.needs_replica || has_replica())
         })
     }
+}
+
+/// Returns a doubt that remains although the API server accepts the eviction. kubectl waits until the pod is gone.
+fn after_eviction(pod: &Pod<'_>, node: &NodeWithPods<'_>) -> Result<(), Obstacle> {
+    let reason = match (pod.finalizer(), pod.owner) {
+        _ if node.is_unreachable && pod.phase != Phase::Finished => {
+            "the node does not answer, so the pod ends only if it comes back".to_owned()
+        }
+        (Some(finalizer), _) if pod.phase == Phase::Terminating => {
+            format!("it was deleted, but the finalizer {finalizer} still holds it")
+        }
+        (Some(finalizer), _) => {
+            format!("the drain waits until a controller removes its finalizer {finalizer}")
+        }
+        (None, Some((kind, name))) if pod.lacks_owner => {
+            format!("its {kind} {name} was not read, so the cost of the eviction is not known")
+        }
+        (None, _) => return Ok(()),
+    };
+    Err(Obstacle::possible(None, reason))
 }

@@ -8,6 +8,7 @@ mod created;
 pub(crate) mod drains;
 mod facts;
 pub(crate) mod gather;
+mod holds;
 mod members;
 pub(crate) mod nodes;
 mod row;

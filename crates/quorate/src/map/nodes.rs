@@ -13,6 +13,8 @@ pub struct NodeState {
     pub can_be_drained: Option<bool>,
     /// The pods that a drain waits for, or may wait for.
     pub blocked_by: Vec<Blocker>,
+    /// The things that let a drain finish, but keep the node from being replaced or removed.
+    pub held_by: Vec<Hold>,
     /// The systems that a drain would stop, or that would lose data.
     pub costs: Vec<Cost>,
     /// The systems with more than one member on the node.
@@ -42,6 +44,29 @@ pub struct Blocker {
     pub budget: Option<Name>,
     /// The reason, as plain text.
     pub reason: String,
+}
+
+/// Something that keeps a node from being replaced or removed.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct Hold {
+    /// Its kind.
+    pub kind: HoldKind,
+    /// The pod, unless the node itself is the cause.
+    pub pod: Option<Name>,
+    /// The reason, as plain text.
+    pub reason: String,
+}
+
+/// The kind of a hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum HoldKind {
+    /// An annotation for an autoscaler.
+    Annotation,
+    /// A volume that no other node can use.
+    Volume,
 }
 
 /// The name of an object, with its namespace.

@@ -7,6 +7,7 @@ use foldhash::HashMap;
 use serde_json::Value;
 use sources::{NotRead, Object};
 use workload::Node;
+use workload::kind::split_api_version;
 use workload::member::TOPOLOGY;
 use workload::selector::{Labels, Selector};
 
@@ -16,6 +17,16 @@ use crate::model::system::System;
 /// The names of the resources that decide about drains.
 pub(crate) const PODS: &str = "pods";
 pub(crate) const BUDGETS: &str = "poddisruptionbudgets";
+pub(crate) const STATEFUL_SETS: &str = "statefulsets";
+pub(crate) const DEPLOYMENTS: &str = "deployments";
+const VOLUMES: &str = "persistentvolumes";
+
+/// Kubernetes removes these finalizers of a pod by itself.
+const OWN_FINALIZERS: [&str; 3] = [
+    "batch.kubernetes.io/job-tracking",
+    "foregroundDeletion",
+    "orphan",
+];
 
 /// The kind that Strimzi uses in the place of a StatefulSet.
 const POD_SET: &str = "StrimziPodSet";
@@ -26,6 +37,10 @@ pub(crate) struct State<'a> {
     pub(crate) nodes: BTreeMap<&'a str, NodeWithPods<'a>>,
     /// By namespace.
     pub(crate) budgets: HashMap<&'a str, Vec<Budget>>,
+    /// The pods that have no node yet.
+    pub(crate) pending: Vec<Pod<'a>>,
+    /// The `PersistentVolumes`, by the namespace and the name of their claim.
+    pub(crate) volumes: HashMap<(&'a str, &'a str), &'a Value>,
     /// The number of ready members, by the position of their system.
     pub(crate) ready: Vec<i64>,
     /// The kinds that objects refer to, but that are absent.
@@ -34,6 +49,9 @@ pub(crate) struct State<'a> {
 
 #[derive(Default)]
 pub(crate) struct NodeWithPods<'a> {
+    /// Absent if only its pods name the node.
+    pub(crate) value: Option<&'a Value>,
+    pub(crate) labels: Labels,
     pub(crate) pods: Vec<Pod<'a>>,
     pub(crate) zone: Option<&'a str>,
     /// Whether its kubelet does not answer.
@@ -42,7 +60,23 @@ pub(crate) struct NodeWithPods<'a> {
     taints: Vec<&'a str>,
 }
 
-impl NodeWithPods<'_> {
+impl<'a> NodeWithPods<'a> {
+    fn read(value: &'a Value) -> Self {
+        let taints = value["spec"]["taints"].as_array().into_iter().flatten();
+        let taints = taints
+            .filter(|taint| taint["effect"] == "NoSchedule")
+            .filter_map(|taint| taint["key"].as_str())
+            .filter(|key| *key != "node.kubernetes.io/unschedulable");
+        Self {
+            value: Some(value),
+            labels: labels(value),
+            pods: Vec::new(),
+            zone: value["metadata"]["labels"][TOPOLOGY[1]].as_str(),
+            is_unreachable: readiness(value) == Some("Unknown"),
+            taints: taints.collect(),
+        }
+    }
+
     /// Returns whether a taint keeps the pod from coming back.
     pub(crate) fn repels(&self, pod: &Pod<'_>) -> bool {
         self.taints.iter().any(|taint| {
@@ -58,19 +92,29 @@ impl NodeWithPods<'_> {
 }
 
 pub(crate) struct Pod<'a> {
-    value: &'a Value,
+    pub(crate) value: &'a Value,
     pub(crate) namespace: &'a str,
     pub(crate) name: &'a str,
     pub(crate) labels: Labels,
     pub(crate) is_ready: bool,
     /// Whether a drain leaves it alone.
     pub(crate) is_left: bool,
-    /// Whether the API server evicts it whatever the budgets say.
-    pub(crate) is_free: bool,
+    pub(crate) phase: Phase,
     /// The kind and the name of its controller.
     pub(crate) owner: Option<(&'a str, &'a str)>,
     /// The position of the system that it is a member of.
     pub(crate) system: Option<usize>,
+    /// Whether its controller may be a system, and was not read.
+    pub(crate) lacks_owner: bool,
+}
+
+/// The stage of a pod's life. Budgets protect only running pods.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Phase {
+    Pending,
+    Running,
+    Terminating,
+    Finished,
 }
 
 pub(crate) struct Budget {
@@ -81,6 +125,8 @@ pub(crate) struct Budget {
     pub(crate) healthy: i64,
     /// Whether it also holds pods that are not ready.
     pub(crate) holds_unready: bool,
+    /// The reason why the disruption controller cannot compute it.
+    pub(crate) failure: Option<String>,
 }
 
 impl<'a> State<'a> {
@@ -115,66 +161,86 @@ impl<'a> State<'a> {
             ready: vec![0; systems.len()],
             ..Self::default()
         };
-        let mut present = BTreeSet::new();
+        let (mut pods, mut sets, mut present) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
         for (object, value) in objects {
             let [namespace, name] = [&object.identity.namespace, &object.identity.name]
                 .map(|name| name.as_deref().unwrap_or_default());
             match object.identity.kind.as_str() {
-                "Node" => {
-                    let node = state.nodes.entry(name).or_default();
-                    node.zone = value["metadata"]["labels"][TOPOLOGY[1]].as_str();
-                    let taints = value["spec"]["taints"].as_array().into_iter().flatten();
-                    let taints = taints
-                        .filter(|taint| taint["effect"] == "NoSchedule")
-                        .filter_map(|taint| taint["key"].as_str());
-                    node.taints = taints
-                        .filter(|key| *key != "node.kubernetes.io/unschedulable")
-                        .collect();
-                    node.is_unreachable = readiness(value) == Some("Unknown");
+                // Longhorn has a kind of this name, too.
+                "Node" if object.identity.api_version == "v1" => {
+                    state.nodes.insert(name, NodeWithPods::read(value));
                 }
-                "Pod" => {
-                    let Some((node, mut pod)) = Pod::read(namespace, name, value) else {
-                        continue;
-                    };
-                    let find = |(kind, name)| {
-                        let (kind, name) = workload_of(kind, name);
-                        owners.get(&(Some(namespace), kind, Some(name))).copied()
-                    };
-                    pod.system = pod.owner.and_then(find).or_else(|| find(("Pod", name)));
-                    match (pod.system, pod.owner) {
-                        (Some(system), _) => state.ready[system] += i64::from(pod.is_ready),
-                        (_, Some(("StatefulSet", _))) => state.absent.extend(["statefulsets"]),
-                        (_, Some((POD_SET, _))) => state.absent.extend(["kafkas.kafka.strimzi.io"]),
-                        _ => {}
-                    }
-                    state.nodes.entry(node).or_default().pods.push(pod);
-                }
+                "Pod" => pods.push(Pod::read(namespace, name, value)),
                 "PodDisruptionBudget" => {
-                    state
-                        .budgets
-                        .entry(namespace)
-                        .or_default()
-                        .extend(Budget::read(Name::new(namespace, name), value));
+                    let budget = Budget::read(Name::new(namespace, name), value);
+                    state.budgets.entry(namespace).or_default().extend(budget);
+                }
+                "PersistentVolume" => {
+                    present.insert(VOLUMES);
+                    let claim = ["namespace", "name"].map(|field| {
+                        value["spec"]["claimRef"][field]
+                            .as_str()
+                            .unwrap_or_default()
+                    });
+                    state.volumes.insert(claim.into(), value);
                 }
                 "StatefulSet" => {
-                    present.insert("statefulsets");
-                    let mut volumes = value["spec"]["template"]["spec"]["volumes"]
-                        .as_array()
-                        .into_iter()
-                        .flatten();
-                    state.absent.extend(
-                        volumes
-                            .any(|volume| volume.get("configMap").is_some())
-                            .then_some("configmaps"),
-                    );
+                    present.insert(STATEFUL_SETS);
+                    sets.insert((namespace, name));
+                    if has_volume(&value["spec"]["template"], "configMap") {
+                        state.absent.insert("configmaps");
+                    }
                 }
                 "ConfigMap" => present.extend(["configmaps"]),
                 "Kafka" => present.extend(["kafkas.kafka.strimzi.io"]),
                 _ => {}
             }
         }
+
+        for mut pod in pods {
+            let find = |(kind, name)| {
+                let (kind, name) = workload_of(kind, name);
+                owners
+                    .get(&(Some(pod.namespace), kind, Some(name)))
+                    .copied()
+            };
+            let system = pod.owner.and_then(find).or_else(|| find(("Pod", pod.name)));
+            pod.system = system.filter(|_| pod.phase != Phase::Finished);
+            state.add(pod, &sets);
+        }
         state.absent.retain(|kind| !present.contains(kind));
         state
+    }
+
+    /// Adds a pod to its node. `sets` are the namespaces and the names of all StatefulSets.
+    fn add(&mut self, mut pod: Pod<'a>, sets: &BTreeSet<(&str, &str)>) {
+        match (pod.system, pod.owner) {
+            _ if pod.phase == Phase::Finished => {}
+            (Some(system), _) => self.ready[system] += i64::from(pod.is_ready),
+            (_, Some(("StatefulSet", name))) => {
+                pod.lacks_owner = !sets.contains(&(pod.namespace, name));
+                self.absent.insert(STATEFUL_SETS);
+            }
+            (_, Some((POD_SET, _))) => {
+                pod.lacks_owner = true;
+                self.absent.insert("kafkas.kafka.strimzi.io");
+            }
+            (_, Some((kind, _))) => {
+                let owner = controller(pod.value).and_then(|owner| owner["apiVersion"].as_str());
+                let group = owner.and_then(split_api_version);
+                pod.lacks_owner = group.is_some_and(|(group, _)| operators::is_system(group, kind));
+            }
+            (None, None) => {}
+        }
+        if has_volume(pod.value, "persistentVolumeClaim") {
+            self.absent.insert(VOLUMES);
+        }
+
+        match pod.value["spec"]["nodeName"].as_str().unwrap_or_default() {
+            "" if pod.is_active() => self.pending.push(pod),
+            "" => {}
+            node => self.nodes.entry(node).or_default().pods.push(pod),
+        }
     }
 
     /// Returns the kinds that a dump may lack: nothing shows whether the cluster has none.
@@ -203,53 +269,76 @@ fn workload_of<'a>(kind: &'a str, name: &'a str) -> (&'a str, &'a str) {
     }
 }
 
+/// Returns the condition of this type in the status of an object.
+fn condition<'a>(object: &'a Value, name: &str) -> Option<&'a Value> {
+    let conditions = object["status"]["conditions"].as_array()?;
+    conditions
+        .iter()
+        .find(|condition| condition["type"] == name)
+}
+
 /// Returns the status of the condition `Ready` of a node or a pod.
 fn readiness(object: &Value) -> Option<&str> {
-    object["status"]["conditions"]
-        .as_array()?
-        .iter()
-        .find(|condition| condition["type"] == "Ready")?["status"]
-        .as_str()
+    condition(object, "Ready")?["status"].as_str()
+}
+
+/// Returns the reference to the controller of a pod.
+fn controller(pod: &Value) -> Option<&Value> {
+    let owners = pod["metadata"]["ownerReferences"].as_array()?;
+    owners.iter().find(|owner| owner["controller"] == true)
+}
+
+/// Returns whether a pod, or a template of pods, has a volume of this type.
+fn has_volume(pod: &Value, source: &str) -> bool {
+    let mut volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
+    volumes.any(|volume| volume.get(source).is_some())
+}
+
+fn labels(object: &Value) -> Labels {
+    let labels = Node::root(object).string_map_at("metadata.labels");
+    Labels::new(&labels.unwrap_or_default())
 }
 
 impl<'a> Pod<'a> {
-    /// Returns the pod with its node, if it has one and still runs.
-    fn read(namespace: &'a str, name: &'a str, value: &'a Value) -> Option<(&'a str, Self)> {
+    fn read(namespace: &'a str, name: &'a str, value: &'a Value) -> Self {
         let text = |object: &'a Value, field| Node::root(object).text_at(field).unwrap_or_default();
-        let (node, phase, metadata) = (
-            text(value, "spec.nodeName"),
-            text(value, "status.phase"),
-            &value["metadata"],
-        );
-        if node.is_empty() || matches!(phase, "Succeeded" | "Failed") {
-            return None;
-        }
-        let controller = metadata["ownerReferences"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .find(|owner| owner["controller"] == true);
-        let owner = controller.map(|owner| (text(owner, "kind"), text(owner, "name")));
-        let is_mirror = metadata["annotations"]
-            .get("kubernetes.io/config.mirror")
-            .is_some();
-        let is_deleted = !metadata["deletionTimestamp"].is_null();
-        let pod = Self {
+        let metadata = &value["metadata"];
+        let phase = match text(value, "status.phase") {
+            "Succeeded" | "Failed" => Phase::Finished,
+            _ if !metadata["deletionTimestamp"].is_null() => Phase::Terminating,
+            "Pending" => Phase::Pending,
+            _ => Phase::Running,
+        };
+
+        let controller = controller(value);
+        let is_daemon = controller
+            .is_some_and(|owner| owner["kind"] == "DaemonSet" && owner["apiVersion"] == "apps/v1");
+        let is_mirror = !metadata["annotations"]["kubernetes.io/config.mirror"].is_null();
+        Self {
             value,
             namespace,
             name,
-            labels: Labels::new(
-                &Node::root(metadata)
-                    .string_map_at("labels")
-                    .unwrap_or_default(),
-            ),
-            is_ready: !is_deleted && readiness(value) == Some("True"),
-            is_left: is_mirror || matches!(owner, Some(("DaemonSet", _))),
-            is_free: phase == "Pending" || is_deleted,
-            owner,
+            labels: labels(value),
+            is_ready: phase == Phase::Running && readiness(value) == Some("True"),
+            is_left: is_mirror || is_daemon,
+            phase,
+            owner: controller.map(|owner| (text(owner, "kind"), text(owner, "name"))),
             system: None,
-        };
-        Some((node, pod))
+            lacks_owner: false,
+        }
+    }
+
+    /// Returns whether it has neither finished nor been deleted.
+    pub(crate) fn is_active(&self) -> bool {
+        matches!(self.phase, Phase::Pending | Phase::Running)
+    }
+
+    /// Returns a finalizer that another controller must remove before the pod disappears.
+    pub(crate) fn finalizer(&self) -> Option<&'a str> {
+        let finalizers = self.value["metadata"]["finalizers"].as_array()?.iter();
+        finalizers
+            .filter_map(Value::as_str)
+            .find(|finalizer| !OWN_FINALIZERS.contains(finalizer))
     }
 }
 
@@ -278,6 +367,14 @@ impl Budget {
             required,
             healthy,
             holds_unready: policy != Some("AlwaysAllow") && (healthy < required || required == 0),
+            failure: condition(value, "DisruptionAllowed")
+                .filter(|condition| condition["reason"] == "SyncFailed")
+                .map(|condition| {
+                    condition["message"]
+                        .as_str()
+                        .unwrap_or("SyncFailed")
+                        .to_owned()
+                }),
         })
     }
 }

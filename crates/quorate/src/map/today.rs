@@ -24,6 +24,27 @@ struct Placed<'a> {
 struct Members<'a> {
     ready: Vec<Placed<'a>>,
     unready: Vec<&'a str>,
+    /// Those without a node.
+    pending: Vec<&'a str>,
+}
+
+/// Makes the rows about drains unknown, because the budgets could not be read.
+pub(crate) fn forget_budgets(systems: &mut [System]) {
+    for system in systems {
+        let shape = Shape::of(system);
+        let rows = system.disruptions.iter_mut();
+        for drain in rows.filter(|row| row.disruption == Disruption::Drain) {
+            let unknown = Statement::unknown(
+                Fact::Evicted,
+                "the PodDisruptionBudgets were not read",
+                "allow Quorate to list poddisruptionbudgets",
+            );
+            let mut evidence = drain.evidence.clone();
+            evidence.retain(|known| known.fact != Fact::Evicted);
+            evidence.push(Evidence::new(unknown, None));
+            *drain = row(shape, Disruption::Drain, evidence);
+        }
+    }
 }
 
 pub(crate) fn add(state: &State<'_>, nodes: &[NodeState], systems: &mut [System]) {
@@ -45,6 +66,12 @@ pub(crate) fn add(state: &State<'_>, nodes: &[NodeState], systems: &mut [System]
             }
         }
     }
+    for pod in &state.pending {
+        if let Some(system) = pod.system {
+            all.entry(system).or_default().pending.push(pod.name);
+        }
+    }
+
     let mut harmful: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for node in nodes {
         for cost in node.costs.iter().filter(|cost| cost.what == Loss::Majority) {
@@ -148,8 +175,8 @@ impl Members<'_> {
             return statement;
         }
 
-        let names = match &self.unready[..] {
-            [] => "the member without a node".to_owned(),
+        let names = match &[&self.unready[..], &self.pending].concat()[..] {
+            [] => "the missing member".to_owned(),
             names => names.join(", "),
         };
         statement.improved_by(format!(

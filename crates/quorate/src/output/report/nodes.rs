@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use anstyle::{AnsiColor, Style};
 
 use crate::map::drains::Drains;
-use crate::map::nodes::{Loss, NodeState};
+use crate::map::nodes::{Loss, Name, NodeState};
 use crate::output::report::text::{groups, safe};
 
 /// The number of pods with the same reason that a node names.
@@ -26,7 +26,9 @@ pub fn write(drains: &Drains, color: bool, out: &mut impl Write) -> io::Result<(
     for node in &drains.nodes {
         let (answer, style) = match node.can_be_drained {
             Some(true) if !node.costs.is_empty() => ("not safe", AnsiColor::Red),
-            Some(true) if !node.pauses.is_empty() => ("yes, but", AnsiColor::Yellow),
+            Some(true) if !node.pauses.is_empty() || !node.held_by.is_empty() => {
+                ("yes, but", AnsiColor::Yellow)
+            }
             Some(true) => ("yes", AnsiColor::Green),
             Some(false) => ("no", AnsiColor::Red),
             None => ("not known", AnsiColor::Yellow),
@@ -71,7 +73,34 @@ pub fn write(drains: &Drains, color: bool, out: &mut impl Write) -> io::Result<(
         }
         None => "it is not known whether all nodes can be drained one after the other",
     };
-    writeln!(out, "{in_turn}")
+    writeln!(out, "{in_turn}")?;
+
+    let held = drains.nodes.iter().filter(|node| !node.held_by.is_empty());
+    match held.count() {
+        0 => Ok(()),
+        1 => writeln!(
+            out,
+            "a volume or an annotation keeps 1 node from being replaced"
+        ),
+        count => writeln!(
+            out,
+            "volumes or annotations keep {count} nodes from being replaced"
+        ),
+    }
+}
+
+/// Returns the first names of these pods, and the number of the others.
+fn names<'a>(pods: impl ExactSizeIterator<Item = &'a Name>) -> String {
+    let more = pods.len().saturating_sub(PODS);
+    let names = pods
+        .take(PODS)
+        .map(|pod| format!("{}/{}", pod.namespace, pod.name));
+    let names = names.collect::<Vec<_>>().join(", ");
+    if more > 0 {
+        format!("{names} and {more} more")
+    } else {
+        names
+    }
 }
 
 /// Returns why a drain waits, and what it costs, each in a line.
@@ -80,17 +109,7 @@ fn reasons(node: &NodeState) -> Vec<String> {
     for blockers in groups(&node.blocked_by, |blocker| {
         (&blocker.budget, &blocker.reason)
     }) {
-        let names = blockers
-            .iter()
-            .take(PODS)
-            .map(|blocker| format!("{}/{}", blocker.pod.namespace, blocker.pod.name));
-        let names = names.collect::<Vec<_>>().join(", ");
-        let more = blockers.len().saturating_sub(PODS);
-        let pods = if more > 0 {
-            format!("{names} and {more} more")
-        } else {
-            names
-        };
+        let pods = names(blockers.iter().map(|blocker| &blocker.pod));
         let budget = blockers[0]
             .budget
             .as_ref()
@@ -113,6 +132,12 @@ fn reasons(node: &NodeState) -> Vec<String> {
         };
         safe(&format!("{ends}{} {what}", cost.system))
     }));
+    for holds in groups(&node.held_by, |hold| &hold.reason) {
+        let pods: Vec<&Name> = holds.iter().filter_map(|hold| hold.pod.as_ref()).collect();
+        let separator = if pods.is_empty() { "" } else { ": " };
+        let pods = names(pods.into_iter());
+        lines.push(safe(&format!("{pods}{separator}{}", holds[0].reason)));
+    }
     lines.extend(node.pauses.iter().map(|system| {
         safe(&format!(
             "{system} is down until a pod runs on another node"
