@@ -20,6 +20,7 @@ use crate::config::file::Config;
 use crate::config::settled::SettledFact;
 use crate::deployment::applied::{Applied, InNamespace};
 use crate::deployment::deployers;
+use crate::deployment::destinations;
 use crate::deployment::environment::Environment;
 use crate::deployment::grouping::Environments;
 use crate::deployment::old_objects::OldObjects;
@@ -325,7 +326,10 @@ impl Checker {
             let name = is_configured.then(|| self.configured_name(&environments, members));
 
             let environment = Environment::new(members, contents);
-            let mut report = self.judge_environment(&environment, name.flatten().as_deref());
+            let name = name.flatten();
+            let mut report = destinations::judge_each(&environment, |part| {
+                self.judge_environment(part, name.as_deref())
+            });
             report.name_variants(&variants);
             report
         };

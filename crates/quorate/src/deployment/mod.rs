@@ -3,6 +3,7 @@
 pub(crate) mod applied;
 pub(crate) mod created;
 pub(crate) mod deployers;
+pub(crate) mod destinations;
 pub(crate) mod ensemble;
 pub(crate) mod environment;
 pub(crate) mod grouping;

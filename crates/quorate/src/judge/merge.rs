@@ -113,7 +113,12 @@ pub(crate) fn merge(
             }
         }
         for mut system in own.systems {
+            let cluster = system.environment.take();
             system.environment = environments.title(system.inputs());
+            if let Some(cluster) = cluster {
+                let path = system.environment.iter().chain([&cluster]);
+                system.environment = Some(path.cloned().collect::<Vec<_>>().join("/"));
+            }
             let (first, position) = *systems
                 .entry(system.identity())
                 .or_insert((environment, report.systems.len()));

@@ -86,8 +86,11 @@ impl Case {
         compare(systems.map(system).collect(), &self.expected.systems);
 
         let findings = report["findings"].as_array().unwrap().iter();
-        let findings = findings
-            .filter(|finding| finding["level"] == "error" || finding["policy"] == "quorate");
+        let findings = findings.filter(|finding| {
+            finding["level"] == "error"
+                || finding["code"] == "even-members"
+                || finding["policy"] == "quorate"
+        });
         let finding = |finding: &Value| {
             format!(
                 "{} {}:{}",

@@ -671,15 +671,8 @@ fn serve(answer: impl Fn(&str, &str) -> Option<Vec<u8>> + Send + 'static) -> Str
 
 const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 
-/// Fetches the charts of a release of Flux, and returns the report about it with them.
-fn fetched(folder: &Path, kind: &str, url: &str) -> Value {
-    let release = HELM_RELEASE
-        .replace("./charts/zk", "zk, version: 0.1.x")
-        .replace("GitRepository, name: own", "HelmRepository, name: r");
-    let release = format!(
-        "apiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata: {{ name: r, namespace: data }}\nspec: {{ {kind}url: '{url}' }}\n---\n{release}  values: {{ replicas: 4 }}\n"
-    );
-    fs::write(folder.join("app.yaml"), release).unwrap();
+/// Runs `quorate fetch`, and returns its output.
+fn fetch(folder: &Path) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command
         .current_dir(folder)
@@ -694,6 +687,19 @@ fn fetched(folder: &Path, kind: &str, url: &str) -> Value {
         "{told}{}",
         String::from_utf8_lossy(&output.stderr)
     );
+    told.into_owned()
+}
+
+/// Fetches the charts of a release of Flux, and returns the report about it with them.
+fn fetched(folder: &Path, kind: &str, url: &str) -> Value {
+    let release = HELM_RELEASE
+        .replace("./charts/zk", "zk, version: 0.1.x")
+        .replace("GitRepository, name: own", "HelmRepository, name: r");
+    let release = format!(
+        "apiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata: {{ name: r, namespace: data }}\nspec: {{ {kind}url: '{url}' }}\n---\n{release}  values: {{ replicas: 4 }}\n"
+    );
+    fs::write(folder.join("app.yaml"), release).unwrap();
+    let told = fetch(folder);
     assert!(
         told.starts_with(&format!("fetched zk 0.1.x of {url}\n1 fetched, 0 failed")),
         "{told}"
@@ -753,11 +759,13 @@ fn fetch_downloads_charts_from_a_registry() {
     });
     let blobs =
         [manifest.to_string().into_bytes(), config, chart].map(|bytes| (digest(&bytes), bytes));
+    let pinned = blobs[0].0.clone();
     let address = serve(move |_, path| match path {
         "/v2/charts/zk/tags/list" => {
             Some(b"{\"name\":\"charts/zk\",\"tags\":[\"0.1.0\",\"0.2.0\"]}".to_vec())
         }
         "/v2/charts/zk/manifests/0.1.0" => Some(blobs[0].1.clone()),
+        "/v2/charts/zk/manifests/latest" => Some(blobs[0].1.clone()),
         path => blobs
             .iter()
             .find(|(digest, _)| path.ends_with(digest.as_str()))
@@ -772,4 +780,73 @@ fn fetch_downloads_charts_from_a_registry() {
         (even(&report), notes(&report)),
         (vec!["app.yaml:11 data/keeper".to_owned()], Vec::new())
     );
+
+    for reference in [
+        json!({ "tag": "latest" }),
+        json!({ "digest": pinned, "tag": "0.2.0" }),
+        json!({ "tag": format!("0.1.0@{pinned}") }),
+    ] {
+        let source = json!({
+            "apiVersion": "source.toolkit.fluxcd.io/v1",
+            "kind": "OCIRepository",
+            "metadata": { "name": "zk" },
+            "spec": { "url": format!("oci://{address}/charts/zk"), "ref": reference },
+        });
+        let (start, _) = HELM_RELEASE.split_once("  chart:").unwrap();
+        let release = format!(
+            "{start}  chartRef: {{ kind: OCIRepository, name: zk }}\n  values: {{ replicas: 4 }}\n---\n{source}\n"
+        );
+        let folder = self::folder(&[("app.yaml", &release)]);
+
+        fetch(folder.path());
+        let report = check(folder.path(), &["--charts", "packed", "."]);
+        assert_eq!(
+            (even(&report), notes(&report)),
+            (vec!["app.yaml:6 data/keeper".to_owned()], Vec::new()),
+            "{reference}"
+        );
+    }
+}
+
+#[test]
+fn reports_for_gitlab_tell_namespaces_apart_and_have_plain_paths() {
+    let set = TEMPLATE
+        .replace("{{ .Values.replicas }}", "4")
+        .replace("{{ .Release.Name }}", "zk");
+    let of = |namespace: &str| {
+        set.replacen(
+            "metadata: { ",
+            &format!("metadata: {{ namespace: {namespace}, "),
+            1,
+        )
+    };
+    let folder = folder(&[(
+        "mein cluster/zürich.yaml",
+        &format!("{}---\n{}", of("a"), of("b")),
+    )]);
+    let report = |format: &str| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+        let output = command
+            .current_dir(folder.path())
+            .args(["check", "--format", format, "."])
+            .output();
+        String::from_utf8(output.unwrap().stdout).unwrap()
+    };
+
+    let junit = report("junit");
+    let names: Vec<&str> = junit
+        .lines()
+        .filter(|line| line.contains("<testcase "))
+        .collect();
+    assert!(
+        names.iter().any(|name| name.contains("even-members (b")),
+        "{junit}"
+    );
+    assert_eq!(
+        names.len(),
+        std::collections::HashSet::<_>::from_iter(&names).len()
+    );
+
+    let gitlab: Value = serde_json::from_str(&report("gitlab")).unwrap();
+    assert_eq!(gitlab[0]["location"]["path"], "mein cluster/zürich.yaml");
 }

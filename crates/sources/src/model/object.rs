@@ -30,6 +30,8 @@ pub struct Object {
     /// For an object that deploys others, such as a `HelmRelease`: whether these were read, or the
     /// reason why not.
     pub deploys: OnceLock<Result<(), Reason>>,
+    /// The destination of the application of Argo CD that deploys it.
+    pub(crate) cluster: OnceLock<Arc<str>>,
     pub(crate) value: KeptValue,
     /// The value before its variables got their defaults, if it has variables.
     pub(crate) with_variables: Option<Arc<Value>>,
@@ -77,6 +79,11 @@ impl Object {
     /// If the loader has made the object compact, each call builds the value anew.
     pub fn value(&self) -> Arc<Value> {
         self.value.get()
+    }
+
+    /// Returns the name or the address of its cluster, if an application of Argo CD deploys it.
+    pub fn cluster(&self) -> Option<&str> {
+        self.cluster.get().map(|name| &**name)
     }
 
     /// Returns its API group, which is empty for the core group.
@@ -133,6 +140,7 @@ impl Object {
             is_templated: self.is_templated,
             faults: Vec::new(),
             deploys: OnceLock::new(),
+            cluster: OnceLock::new(),
             value: KeptValue::Tree(value),
             with_variables: None,
             fields: self.fields.clone(),

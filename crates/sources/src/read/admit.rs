@@ -155,6 +155,7 @@ pub(crate) fn admit(
         is_templated: draft.is_templated,
         faults: Vec::new(),
         deploys: OnceLock::new(),
+        cluster: OnceLock::new(),
         value: KeptValue::Tree(Arc::new(value)),
         with_variables: draft.with_variables,
         fields: draft.fields,

@@ -108,7 +108,7 @@ pub(crate) struct Expanded {
 #[derive(Default)]
 struct Deployment {
     loaded: Vec<Loaded>,
-    /// The objects of each source, if an application has several.
+    /// The objects of each source of an application.
     ranked: Vec<(Rank, Vec<Arc<Object>>)>,
     notes: Vec<String>,
     failures: Vec<Reason>,
@@ -396,6 +396,9 @@ impl<'a> Releases<'a> {
                 return deployment;
             }
         };
+        deployment
+            .used
+            .extend(deployed.charts.iter().flat_map(fs::canonicalize));
         deployment.notes = deployed.notes;
         deployment.failures = deployed.failures;
         for release in deployed.releases {

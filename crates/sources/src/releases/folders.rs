@@ -54,8 +54,8 @@ pub(super) struct Folders<'a> {
     not_entered: BTreeMap<usize, String>,
     /// The number of objects in folders that were deployed before.
     copies: usize,
-    /// The deployed objects that no input has yet, each with whether Flux deploys it.
-    results: Vec<(Arc<Object>, bool)>,
+    /// The deployed objects that no input has yet.
+    results: Vec<Arc<Object>>,
     /// The reasons why deployers are not judged as a whole.
     pub(super) failures: HashMap<Declaration, Reason>,
 }
@@ -158,7 +158,10 @@ impl<'a> Folders<'a> {
         let is_free =
             |input: Option<usize>| input.is_some_and(|input| !self.taken.contains(&input));
         let stays = matches!(folder.files, Files::OfArgo(_))
-            && folder.rank.is_none()
+            && folder
+                .rank
+                .as_ref()
+                .is_some_and(|rank| rank.position.is_none())
             && self
                 .applications
                 .get(&folder.path)
@@ -206,12 +209,7 @@ impl<'a> Folders<'a> {
             if let Some(rank) = &job.folder.rank {
                 ranks.add(job.folder.changes.by.input, rank, &objects);
             }
-            let is_of_flux = matches!(job.folder.files, Files::OfFlux { .. });
-            self.results.extend(
-                objects
-                    .iter()
-                    .map(|object| (Arc::clone(object), is_of_flux)),
-            );
+            self.results.extend_from_slice(&objects);
             deployed.extend(objects);
         }
         deployed
@@ -260,6 +258,16 @@ impl<'a> Folders<'a> {
             .extend(parts.left_out.iter().map(|input| (*input, name.clone())));
         self.not_entered
             .extend(parts.not_entered.iter().map(|input| (*input, name.clone())));
+
+        for input in folder
+            .changes
+            .components()
+            .filter_map(|component| self.index.unused_component(&component))
+        {
+            let message = format!("skipped: only a component of the {name}");
+            loaded[input] =
+                Loaded::only_note(input, &self.inputs[input], NoteKind::Skipped, &message);
+        }
 
         let taken_before = self.taken.len();
         self.taken.extend(parts.inputs());
@@ -316,21 +324,21 @@ impl<'a> Folders<'a> {
                 .retain(|object| !own.contains(&Arc::as_ptr(object)));
         }
 
-        // Of two that deploy the same folder to the same place, the last one counts. Applications can have other clusters.
+        // Of two that deploy the same folder to the same place, the last one counts.
         let mut seen = HashSet::new();
         let results = std::mem::take(&mut self.results).into_iter().rev();
-        let results = results.filter(|(object, is_of_flux)| {
-            let value = (!is_of_flux).then(|| object.value().to_string());
+        let results = results.filter(|object| {
+            let cluster = object.cluster.get().cloned();
             seen.insert((
                 object.input,
                 object.identity.clone(),
                 Arc::clone(&object.file),
                 object.fields.index(),
-                value,
+                cluster,
             ))
         });
 
-        let mut objects: Vec<Arc<Object>> = results.map(|(object, _)| object).collect();
+        let mut objects: Vec<Arc<Object>> = results.collect();
         objects.reverse();
         for object in &objects {
             loaded[object.input].objects.push(Arc::clone(object));

@@ -134,6 +134,18 @@ impl<'a> Index<'a> {
         parts
     }
 
+    /// Returns the input that says of the component in a folder that no kustomization uses it.
+    pub(super) fn unused_component(&self, folder: &Path) -> Option<usize> {
+        let position = *FILES
+            .iter()
+            .find_map(|name| self.positions.get(&folder.join(name)))?;
+        matches!(
+            self.inputs[position].content,
+            Content::Skipped(NoteKind::NotJudged, _)
+        )
+        .then_some(position)
+    }
+
     fn kustomization(&self, path: &Path) -> Part {
         let is_built = |position: &usize| {
             matches!(

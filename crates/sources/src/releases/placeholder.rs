@@ -97,6 +97,14 @@ pub(super) fn keep_independent(objects: &mut Vec<Arc<Object>>, probed: &[Arc<Obj
         .map(|object| object.group() == "policy")
         .collect();
     objects.retain(|object| !kinds.contains(&true) && !differs(object));
+    // A budget without any workload would seem to have a wrong selector.
+    if !kinds.is_empty()
+        && objects
+            .iter()
+            .all(|object| pod_paths(object.group(), &object.identity.kind).is_none())
+    {
+        objects.retain(|object| object.group() != "policy");
+    }
     !kinds.is_empty()
 }
 

@@ -13,6 +13,7 @@ use crate::kustomize::patch::patch;
 use crate::model::fault::Fault;
 use crate::model::json::{self, is_set, list, text};
 use crate::model::object::{Object, Origin};
+use crate::model::paths::absolute;
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 use crate::read::stored::{as_stored, identity};
@@ -149,6 +150,15 @@ impl Changes {
         !self.kustomize.is_empty()
             || self.forced_namespace().is_some()
                 && Kustomization::read(&self.folder).is_some_and(reads_namespace)
+    }
+
+    /// Returns the folders of the components that it adds.
+    pub(super) fn components(&self) -> impl Iterator<Item = PathBuf> {
+        let paths = self
+            .kustomize
+            .iter()
+            .flat_map(|(_, fields)| json::texts(fields, "/components"));
+        paths.map(|path| absolute(&self.folder.join(path)))
     }
 
     /// Returns the namespace that replaces that of all objects.

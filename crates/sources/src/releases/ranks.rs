@@ -14,8 +14,14 @@ use crate::releases::release::Rank;
 pub(super) struct Ranks(Vec<(usize, Rank, Arc<Object>)>);
 
 impl Ranks {
-    /// Adds the objects of one source, of an application in the input at `input`.
+    /// Gives their cluster to the objects of one source, of an application in the input at `input`.
     pub(super) fn add(&mut self, input: usize, rank: &Rank, objects: &[Arc<Object>]) {
+        for object in objects {
+            object.cluster.get_or_init(|| Arc::clone(&rank.cluster));
+        }
+        if rank.position.is_none() {
+            return;
+        }
         self.0.extend(
             objects
                 .iter()
@@ -28,11 +34,16 @@ impl Ranks {
         let key = |(input, rank, object): &(usize, Rank, Arc<Object>)| {
             let mut identity = object.identity.clone();
             object.group().clone_into(&mut identity.api_version);
-            (*input, rank.application.clone(), identity)
+            (
+                *input,
+                rank.application.clone(),
+                Arc::clone(&rank.cluster),
+                identity,
+            )
         };
         let mut last = HashMap::new();
         for entry in &self.0 {
-            let position: &mut usize = last.entry(key(entry)).or_default();
+            let position: &mut Option<usize> = last.entry(key(entry)).or_default();
             *position = entry.1.position.max(*position);
         }
 

@@ -42,8 +42,10 @@ pub(super) enum Chart {
 #[derive(Default)]
 pub(super) struct Deployed {
     pub(super) releases: Vec<Release>,
-    /// The releases of applications that have several sources.
+    /// The releases of applications of Argo CD.
     pub(super) ranked: Vec<(Rank, Release)>,
+    /// The folders of the charts that it uses, even if its values are not known.
+    pub(super) charts: Vec<PathBuf>,
     pub(super) folders: Vec<Folder>,
     /// The reasons why parts of it are not judged.
     pub(super) failures: Vec<Reason>,
@@ -76,10 +78,13 @@ pub(super) enum Files {
     OfArgo(Directory),
 }
 
-/// The position of a source in an application that has several.
+/// The place of a source in an application of Argo CD.
 #[derive(Clone)]
 pub(super) struct Rank {
-    /// The name and the destination of the application.
+    /// The name of the application.
     pub(super) application: String,
-    pub(super) position: usize,
+    /// The name or the address of its destination.
+    pub(super) cluster: Arc<str>,
+    /// The position of the source. `None` if it is the only one.
+    pub(super) position: Option<usize>,
 }

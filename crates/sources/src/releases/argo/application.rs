@@ -92,10 +92,11 @@ pub(super) fn add(application: Application<'_>, deployed: &mut Deployed) {
 
     let has_several = sources.len() > 1;
     for (position, (value, pointer)) in sources.into_iter().enumerate() {
-        let rank = has_several.then(|| Rank {
-            application: format!("{} {}", application.name(), spec["destination"]),
-            position,
-        });
+        let rank = Rank {
+            application: application.name().to_owned(),
+            cluster: cluster(&spec["destination"]).into(),
+            position: has_several.then_some(position),
+        };
         let source = Source {
             application,
             value: value.clone(),
@@ -107,11 +108,14 @@ pub(super) fn add(application: Application<'_>, deployed: &mut Deployed) {
     }
 }
 
-fn add_source(
-    mut source: Source<'_>,
-    rank: Option<Rank>,
-    deployed: &mut Deployed,
-) -> Result<(), Reason> {
+/// Returns the name of a destination, or else the host of its server.
+fn cluster(destination: &Value) -> &str {
+    let host = text(destination, "/server").map(|address| address.trim_start_matches("https://"));
+    let host = host.filter(|host| !host.starts_with("kubernetes.default.svc"));
+    text(destination, "/name").or(host).unwrap_or("in-cluster")
+}
+
+fn add_source(mut source: Source<'_>, rank: Rank, deployed: &mut Deployed) -> Result<(), Reason> {
     let Application {
         object, repository, ..
     } = source.application;
@@ -131,6 +135,7 @@ fn add_source(
                 check(&source)?;
                 return add_folder(&source, folder, rank, deployed);
             }
+            deployed.charts.push(folder.clone());
             let shown = repository.shown(object, &folder);
             Chart::Folder(folder, shown)
         }
@@ -138,10 +143,7 @@ fn add_source(
 
     check(&source)?;
     let release = helm::release(&source, chart)?;
-    match rank {
-        Some(rank) => deployed.ranked.push((rank, release)),
-        None => deployed.releases.push(release),
-    }
+    deployed.ranked.push((rank, release));
     Ok(())
 }
 
@@ -233,7 +235,7 @@ fn override_by_files(source: &mut Source<'_>, folder: &Path) {
 fn add_folder(
     source: &Source<'_>,
     path: PathBuf,
-    rank: Option<Rank>,
+    rank: Rank,
     deployed: &mut Deployed,
 ) -> Result<(), Reason> {
     let application = source.application;
@@ -289,7 +291,7 @@ fn add_folder(
         path,
         changes: Arc::new(changes),
         files: Files::OfArgo(directory),
-        rank,
+        rank: Some(rank),
     });
     Ok(())
 }
