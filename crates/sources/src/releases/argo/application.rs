@@ -206,13 +206,19 @@ fn folder(source: &Source<'_>) -> Result<PathBuf, Reason> {
     } else {
         repository.is_own(object, address)
     };
-    repository
-        .path(object, path)
-        .filter(|_| is_own)
-        .ok_or_else(|| {
+    match repository.path(object, path) {
+        Some(folder) if is_own => Ok(folder),
+        None if repository.is_named_in(object, address.trim_end_matches(".git")) => {
+            Err(Reason::new(
+                Cause::MissingFile,
+                format!("its folder {path} does not exist"),
+            ))
+        }
+        _ => {
             let text = format!("its folder {path} is not in this repository, but in {address}");
-            Reason::new(Cause::OtherRepository, text)
-        })
+            Err(Reason::new(Cause::OtherRepository, text))
+        }
+    }
 }
 
 /// Applies the files in the folder of a source that override its fields.

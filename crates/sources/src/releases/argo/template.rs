@@ -95,7 +95,8 @@ impl Parameters {
         }
 
         for Action { inside, .. } in texts.iter().flat_map(|text| actions(text).0) {
-            let words = words(inside);
+            let code = Vec::from_iter(inside.split('`').step_by(2)).join(" ");
+            let words = words(&code);
             let decides = words.iter().any(|word| DECIDING.contains(word));
             for start in 0..words.len() {
                 let is_indexed = start > 0 && words[start - 1] == "index";
@@ -189,12 +190,24 @@ fn map_texts(value: &Value, replace: &mut dyn FnMut(&str) -> String) -> Value {
 fn actions(mut text: &str) -> (Vec<Action<'_>>, &str) {
     let mut actions = Vec::new();
     while let Some((before, rest)) = text.split_once("{{")
-        && let Some((inside, after)) = rest.split_once("}}")
+        && let Some(end) = end_of_action(rest)
     {
-        actions.push(Action { before, inside });
-        text = after;
+        actions.push(Action {
+            before,
+            inside: &rest[..end],
+        });
+        text = &rest[end + 2..];
     }
     (actions, text)
+}
+
+/// Returns the position of the first `}}` outside of backquotes, in which people hide the templates of other programs.
+fn end_of_action(text: &str) -> Option<usize> {
+    let mut is_quoted = false;
+    text.char_indices().find_map(|(position, letter)| {
+        is_quoted ^= letter == '`';
+        (!is_quoted && text[position..].starts_with("}}")).then_some(position)
+    })
 }
 
 /// Returns the words of an action. A text in quotes falls apart at its spaces.
