@@ -20,7 +20,7 @@ use crate::model::reason::{Cause, Reason};
 use crate::releases::folder_build::{Builder, Job, Outcome};
 use crate::releases::parts::Index;
 use crate::releases::ranks::Ranks;
-use crate::releases::release::{DEPTH, Files, Folder};
+use crate::releases::release::{DEPTH, Files, Folder, OWN_CLUSTER};
 use crate::releases::repository::{Repository, path_of};
 
 /// The most objects that folders may add by being deployed more than once.
@@ -44,8 +44,8 @@ pub(super) struct Folders<'a> {
     builder: Builder<'a>,
     /// The deployers that are done, with their inputs, so that a circle ends.
     seen: HashSet<(usize, ObjectRef)>,
-    /// The number of applications of Argo CD that deploy each folder.
-    applications: HashMap<PathBuf, usize>,
+    /// The number of deployers of each folder.
+    users: HashMap<PathBuf, usize>,
     /// The inputs whose objects a deployer has taken.
     taken: HashSet<usize>,
     /// The inputs that a deployer leaves out, each with the name of that deployer.
@@ -74,7 +74,7 @@ impl<'a> Folders<'a> {
             index: Index::new(inputs),
             builder: Builder::new(inputs, options, loaded),
             seen: HashSet::new(),
-            applications: HashMap::new(),
+            users: HashMap::new(),
             taken: HashSet::new(),
             left_out: BTreeMap::new(),
             not_entered: BTreeMap::new(),
@@ -111,7 +111,7 @@ impl<'a> Folders<'a> {
         self.hand_over(loaded)
     }
 
-    /// Returns each deployer of folders with the inputs that it deploys, and counts the applications of each folder.
+    /// Returns each deployer of folders with the inputs that it deploys, and counts the deployers of each folder.
     fn with_inputs(
         &mut self,
         objects: &[Arc<Object>],
@@ -121,12 +121,8 @@ impl<'a> Folders<'a> {
             .par_iter()
             .map(|object| (self.folders_of)(object, repository))
             .collect();
-        for folder in all
-            .iter()
-            .flatten()
-            .filter(|folder| matches!(folder.files, Files::OfArgo(_)))
-        {
-            *self.applications.entry(folder.path.clone()).or_default() += 1;
+        for folder in all.iter().flatten() {
+            *self.users.entry(folder.path.clone()).or_default() += 1;
         }
 
         let deployers = objects
@@ -153,7 +149,7 @@ impl<'a> Folders<'a> {
             .unwrap_or_else(|| folder.path.clone());
         let parts = self
             .index
-            .parts(&folder, &root, &|path| self.applications.contains_key(path));
+            .parts(&folder, &root, &|path| self.users.contains_key(path));
 
         let is_free =
             |input: Option<usize>| input.is_some_and(|input| !self.taken.contains(&input));
@@ -162,10 +158,7 @@ impl<'a> Folders<'a> {
                 .rank
                 .as_ref()
                 .is_some_and(|rank| rank.position.is_none())
-            && self
-                .applications
-                .get(&folder.path)
-                .is_none_or(|count| *count == 1)
+            && self.users.get(&folder.path).is_none_or(|count| *count == 1)
             && parts.deployed.iter().all(|part| is_free(part.input));
         Job {
             home: (!stays).then_some(by.input),
@@ -328,7 +321,10 @@ impl<'a> Folders<'a> {
         let mut seen = HashSet::new();
         let results = std::mem::take(&mut self.results).into_iter().rev();
         let results = results.filter(|object| {
-            let cluster = object.cluster.get().cloned();
+            let cluster = object
+                .cluster()
+                .filter(|name| *name != OWN_CLUSTER)
+                .map(str::to_owned);
             seen.insert((
                 object.input,
                 object.identity.clone(),

@@ -65,7 +65,7 @@ impl<'a> Index<'a> {
         }
     }
 
-    /// Returns the parts of a folder in the repository at `root`. `is_deployed` says whether an application of Argo CD has a folder as its own.
+    /// Returns the parts of a folder in the repository at `root`. `is_deployed` says whether a deployer has a folder as its own.
     ///
     /// Without a `kustomization.yaml`, Flux takes all YAML files and the kustomizations below the folder.
     pub(super) fn parts(

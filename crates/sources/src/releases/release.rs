@@ -14,6 +14,9 @@ use crate::releases::values::Values;
 /// The most releases inside each other: applications can install applications.
 pub(super) const DEPTH: usize = 8;
 
+/// The name that Argo CD has for the cluster in which it runs.
+pub(super) const OWN_CLUSTER: &str = "in-cluster";
+
 /// A chart with values that somebody installs.
 #[derive(Clone)]
 pub(super) struct Release {

@@ -19,7 +19,7 @@ use crate::releases::argo::{helm, kustomize};
 use crate::releases::fields::{Fields, spoken};
 use crate::releases::placeholder;
 use crate::releases::post_render::Changes;
-use crate::releases::release::{Chart, Deployed, Files, Folder, Rank};
+use crate::releases::release::{Chart, Deployed, Files, Folder, OWN_CLUSTER, Rank};
 use crate::releases::repository::{Repository, paths_below};
 
 const SPEC: Fields = Fields {
@@ -112,7 +112,7 @@ pub(super) fn add(application: Application<'_>, deployed: &mut Deployed) {
 fn cluster(destination: &Value) -> &str {
     let host = text(destination, "/server").map(|address| address.trim_start_matches("https://"));
     let host = host.filter(|host| !host.starts_with("kubernetes.default.svc"));
-    text(destination, "/name").or(host).unwrap_or("in-cluster")
+    text(destination, "/name").or(host).unwrap_or(OWN_CLUSTER)
 }
 
 fn add_source(mut source: Source<'_>, rank: Rank, deployed: &mut Deployed) -> Result<(), Reason> {
