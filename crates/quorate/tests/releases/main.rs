@@ -281,7 +281,7 @@ fn an_application_set_is_judged_for_each_element() {
     let mut found = even(&with_chart(
         &set(
             "git: { directories: [{ path: env/* }] }",
-            "{{ .path.basename }}",
+            "{{ path.basename }}",
         ),
         &files,
     ));
@@ -764,8 +764,10 @@ fn fetch_downloads_charts_from_a_registry() {
         "/v2/charts/zk/tags/list" => {
             Some(b"{\"name\":\"charts/zk\",\"tags\":[\"0.1.0\",\"0.2.0\"]}".to_vec())
         }
-        "/v2/charts/zk/manifests/0.1.0" => Some(blobs[0].1.clone()),
-        "/v2/charts/zk/manifests/latest" => Some(blobs[0].1.clone()),
+        "/v2/charts/zk/manifests/0.1.0" | "/v2/one/zk/manifests/0.1.0" => Some(blobs[0].1.clone()),
+        "/v2/one/zk/tags/list" => {
+            Some(b"{\"name\":\"one/zk\",\"tags\":[\"0.1.0\",\"latest\"]}".to_vec())
+        }
         path => blobs
             .iter()
             .find(|(digest, _)| path.ends_with(digest.as_str()))
@@ -790,7 +792,7 @@ fn fetch_downloads_charts_from_a_registry() {
             "apiVersion": "source.toolkit.fluxcd.io/v1",
             "kind": "OCIRepository",
             "metadata": { "name": "zk" },
-            "spec": { "url": format!("oci://{address}/charts/zk"), "ref": reference },
+            "spec": { "url": format!("oci://{address}/one/zk"), "ref": reference },
         });
         let (start, _) = HELM_RELEASE.split_once("  chart:").unwrap();
         let release = format!(

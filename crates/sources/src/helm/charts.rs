@@ -21,7 +21,7 @@ pub struct ChartName {
     pub repository: String,
     /// Its name.
     pub name: String,
-    /// Its version, a range such as `1.2.x`, or a tag or digest in a registry; empty for the newest one.
+    /// Its version, a range such as `1.2.x`, or a digest in a registry; empty for the newest one.
     pub version: String,
 }
 
@@ -63,25 +63,14 @@ impl ChartName {
         }
     }
 
-    /// Returns the end of its address in a registry, `@sha256:…` or `:latest`, if its version is no range.
+    /// Returns the end of its address in a registry, `@sha256:…`, if it has a digest.
     pub(crate) fn reference(&self) -> Option<String> {
-        let version = self.version.as_str();
-        if !self.repository.starts_with("oci://") {
-            return None;
-        }
-        if let Some(at) = version.find("sha256:") {
-            return Some(format!("@{}", &version[at..]));
-        }
-
-        let is_tag = version
-            .chars()
-            .all(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(letter));
-        let is_range = matches!(version, "" | "x" | "X") || !order(version).0.is_empty();
-        (is_tag && !is_range).then(|| format!(":{version}"))
+        let at = self.version.find("sha256:")?;
+        Some(format!("@{}", &self.version[at..]))
     }
 
     /// Returns the name of the folder for the charts of its repository.
-    /// The name of a file does not show a tag or a digest, so each has a folder of its own.
+    /// The name of a file does not show a digest, so each has a folder of its own.
     pub(crate) fn folder(&self) -> String {
         let address = self.repository.split_once("://");
         let address = address.map_or(self.repository.as_str(), |(_, address)| address);

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail, ensure};
 
 use crate::helm::charts::{ChartName, unpack};
 use crate::helm::dependencies::FILE;
+use crate::helm::version::is_any;
 use crate::model::json::{parse, text};
 use crate::program::on_path;
 
@@ -47,7 +48,7 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
             charts.display()
         );
     }
-    if !version.is_empty() && !version.contains("${") && chart.reference().is_none() {
+    if !is_any(version) && chart.reference().is_none() {
         command.arg(format!("--version={version}"));
     }
     let run = |command: &mut Command| command.output().context("cannot run helm");

@@ -23,10 +23,16 @@ pub(crate) fn is_exact(range: &str) -> bool {
     order(version).0.len() == 3 && !version.contains([' ', ',', '|'])
 }
 
+/// Returns whether a range stands for the newest version.
+///
+/// Only the cluster knows the value of a variable, and Helm cannot download the tag `latest` of a registry.
+pub(crate) fn is_any(range: &str) -> bool {
+    matches!(range.trim(), "" | "latest") || range.contains("${")
+}
+
 /// Returns whether a version is in a range.
 pub(crate) fn satisfies(version: &str, range: &str) -> bool {
-    // Nobody but the cluster knows the value of a variable.
-    if range.trim().is_empty() || range.contains("${") {
+    if is_any(range) {
         return true;
     }
 
@@ -118,6 +124,6 @@ mod tests {
             assert!(!satisfies(outside, range), "{outside} {range}");
         }
         assert!(satisfies("1.2.3", "") && satisfies("1.2.3", "${VERSION}"));
-        assert!(!satisfies("1.2.3", "latest"));
+        assert!(satisfies("1.2.3", "latest") && !satisfies("1.2.3", "stable"));
     }
 }

@@ -160,6 +160,7 @@ fn deployer(position: usize, input: &Input, bundle: &Bundle, target: &Target) ->
         is_templated: false,
         faults: Vec::new(),
         deploys: OnceLock::new(),
+        cluster: OnceLock::new(),
         value: KeptValue::Tree(Arc::new(value)),
         with_variables: None,
         fields: bundle.document.place().clone(),
