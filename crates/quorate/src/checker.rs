@@ -9,8 +9,8 @@ use policy::{Judge, Level, Namespace, SettingsError};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use sources::{
-    ChartName, Charts, Content, Input, Loaded, Loader, NotRead, NoteKind, Object, Place, Problem,
-    RenderOptions, Target,
+    ChartName, Charts, Content, Input, Installation, Loaded, Loader, NotRead, NoteKind, Object,
+    Place, Problem, RenderOptions, Target,
 };
 use workload::glob;
 
@@ -37,6 +37,7 @@ use crate::model::system::System;
 use crate::model::variant;
 use crate::trial::advice;
 use crate::trial::deployment::{Deployments, Examiner};
+use crate::trial::values::releases::{Goals, Releases, Trials};
 
 /// The annotation `quorate.dev/exempt-POLICY` counts without further settings: it is reviewed together with the manifest.
 const EXEMPT: &str = "exempt";
@@ -228,15 +229,66 @@ impl Checker {
 
     /// Checks the change from the inputs `old` to the inputs `new`. It reports only findings that are new or worse. Findings about
     /// updates count, too, such as the removal of several members at once.
-    pub fn check_change(mut self, old: &[Input], new: &[Input]) -> Report {
-        let change = Change { old, new };
-        let (contents, report) = self.load(old);
-        let before = self.check_loaded(old, &contents, report);
-        self.old = change.old_objects(&contents, &self.policies);
+    pub fn check_change(self, old: &[Input], new: &[Input]) -> Report {
+        self.check_with_trials(Some(old), new, &Trials::default(), |_| {})
+    }
 
-        let mut report = self.check(new);
-        change.hide_known(&before, &mut report);
+    /// Checks the inputs, or with `old` the change, and then tries values for the findings in releases of charts.
+    ///
+    /// Before the trials, `hide` removes the findings that are not worth any, such as those of a baseline.
+    pub fn check_with_trials(
+        mut self,
+        old: Option<&[Input]>,
+        inputs: &[Input],
+        trials: &Trials,
+        hide: impl FnOnce(&mut Report),
+    ) -> Report {
+        let known = old.map(|old| {
+            let change = Change { old, new: inputs };
+            let (contents, report) = self.load(old);
+            let before = self.check_loaded(old, &contents, report);
+            self.old = change.old_objects(&contents, &self.policies);
+            (change, before)
+        });
+
+        let (loaded, releases) = self.loader().load_with_installations(inputs);
+        let (contents, report) = Self::sorted_out(inputs, loaded);
+        let mut report = self.check_loaded(inputs, &contents, report);
+        if let Some((change, before)) = known {
+            change.hide_known(&before, &mut report);
+        }
+        hide(&mut report);
+
+        self.try_values(inputs, &contents, &releases, trials, &mut report);
         report
+    }
+
+    /// Gives the findings in releases the advice for their owners.
+    fn try_values(
+        &self,
+        inputs: &[Input],
+        contents: &[Vec<Arc<Object>>],
+        releases: &[Installation],
+        trials: &Trials,
+        report: &mut Report,
+    ) {
+        let goals = Goals::of(report, releases, trials, self.mapping.is_some());
+        let (Some(goals), Some(options)) = (goals, &self.render) else {
+            return;
+        };
+        let deployments = Deployments {
+            inputs,
+            contents,
+            environments: &Environments::of(inputs, contents),
+            examiner: self,
+        };
+        let releases = Releases {
+            all: releases,
+            deployments: &deployments,
+            options,
+            trials,
+        };
+        releases.advise(goals, report);
     }
 
     /// Checks a running cluster, and finds out whether its nodes can be drained. `not_read` are the kinds that the user may not read. For a
@@ -266,7 +318,11 @@ impl Checker {
 
     /// Returns the objects of each input, and a report of what the files themselves show.
     fn load(&self, inputs: &[Input]) -> (Vec<Vec<Arc<Object>>>, Report) {
-        let all = self.loader().load(inputs);
+        Self::sorted_out(inputs, self.loader().load(inputs))
+    }
+
+    /// Separates the objects of each input from what the files themselves show.
+    fn sorted_out(inputs: &[Input], all: Vec<Loaded>) -> (Vec<Vec<Arc<Object>>>, Report) {
         let mut report = Report {
             problems: folders_without_objects(inputs, &all),
             ..Report::default()
@@ -603,6 +659,16 @@ fn folders_without_objects(inputs: &[Input], loaded: &[Loaded]) -> Vec<Problem> 
         }
     }
     folders.retain(|_, files| files.iter().all(|file| is_foreign(&loaded[*file])));
+    if !folders.is_empty() {
+        let objects = loaded.iter().flat_map(|loaded| &loaded.objects);
+        let configured: Vec<_> = objects
+            .flat_map(|object| sources::files_of_release(object))
+            .collect();
+        folders.retain(|folder, _| {
+            let folder = sources::absolute(Path::new(folder));
+            !configured.iter().any(|file| file.starts_with(&folder))
+        });
+    }
 
     let problem = |(folder, files): (&str, Vec<usize>)| Problem {
         place: Some(Place::whole(files[0], folder)),

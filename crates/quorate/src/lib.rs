@@ -61,3 +61,4 @@ pub use policy::{Disruption, Level, ObjectRef};
 pub use sources::{
     ChartName, NotRead, Note, NoteKind, Place, Problem, Renderer, Revision, Target, fetch,
 };
+pub use trial::values::releases::Trials;

@@ -24,6 +24,7 @@ const OTHER_DATA: &[&str] = &[
     "strict",
     "survives",
     "systems",
+    "values",
 ];
 
 /// The licences that may be linked, as SPDX names them. They require no more than a notice from a distributor.

@@ -97,19 +97,6 @@ impl Standing {
         })
     }
 
-    /// Returns the room that the systems need only after the change.
-    #[allow(dead_code, reason = "for trials of chart values")]
-    pub(crate) fn needs(&self, after: &Self) -> Needs {
-        let raised = self.raised_needs(after).map(|(_, needs)| needs);
-        raised.fold(Needs::default(), Needs::max)
-    }
-
-    /// Returns the worst harm that the change does.
-    #[allow(dead_code, reason = "for trials of chart values")]
-    pub(crate) fn harm(&self, after: &Self) -> Option<Harm> {
-        self.harms(after).into_iter().next()
-    }
-
     /// Returns all harm that the change does, the worst first.
     pub(crate) fn harms(&self, after: &Self) -> Vec<Harm> {
         let mut harms = Vec::new();

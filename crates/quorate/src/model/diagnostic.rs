@@ -66,6 +66,8 @@ pub struct Diagnostic {
     pub(crate) repair: Repair,
     /// The room that the cluster needs only after the fix.
     pub(crate) needs: Needs,
+    /// The values of a chart that remove it, as a file of values has them.
+    pub(crate) values: Option<Value>,
     /// The reason why the report only counts it.
     pub(crate) hidden: Option<Hidden>,
 }
@@ -170,6 +172,7 @@ impl Diagnostic {
             creates: None,
             repair: Repair::default(),
             needs: Needs::default(),
+            values: None,
             hidden: None,
         }
     }

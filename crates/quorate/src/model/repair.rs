@@ -4,6 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use serde_json::Value;
+use workload::Path;
 use workload::edit::Edit;
 
 /// The way in which `quorate fix` removes a finding.
@@ -33,6 +34,8 @@ pub(crate) struct DocumentChange {
 pub(crate) enum Rewrite {
     /// Edits, with paths from the root of the document.
     Edit(Vec<Edit>),
+    /// Edits of the YAML in the text at this path.
+    Inside(Path, Vec<Edit>),
     /// A new object behind the document; or a `List` of several.
     Add(Value),
 }

@@ -193,7 +193,7 @@ fn changed(
         match (rewrite, values.get_mut(&Arc::as_ptr(object))) {
             // If an edit does not fit, the finding remains.
             (Rewrite::Edit(edits), Some(value)) => drop(edit::apply(Arc::make_mut(value), edits)),
-            (Rewrite::Edit(_), None) => {}
+            (Rewrite::Edit(_), None) | (Rewrite::Inside(..), _) => {}
             (Rewrite::Add(new), _) => added.extend(
                 items(new)
                     .iter()

@@ -55,14 +55,6 @@ pub(crate) struct Deployment<'a> {
 }
 
 impl Deployments<'_> {
-    /// Returns each environment that has the input at this position.
-    #[allow(dead_code, reason = "for trials of chart values")]
-    pub(crate) fn of_input(&self, input: usize) -> impl Iterator<Item = Deployment<'_>> {
-        let all = self.environments.all.iter();
-        all.filter(move |inputs| inputs.contains(&input))
-            .map(|inputs| self.get(inputs))
-    }
-
     /// Returns the environment with these inputs.
     pub(crate) fn get(&self, inputs: &[usize]) -> Deployment<'_> {
         let environment = Environment::new(inputs, self.contents);

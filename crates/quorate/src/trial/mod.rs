@@ -5,3 +5,4 @@ mod change;
 pub(crate) mod deployment;
 mod overlays;
 pub(crate) mod rows;
+pub(crate) mod values;

@@ -96,6 +96,7 @@ impl<'a> Overlays<'a> {
         }
 
         let rewrite = match &advised.rewrite {
+            Rewrite::Inside(..) => advised.rewrite.clone(),
             Rewrite::Add(_) if position > 0 => {
                 return Err("a patch cannot add an object".to_owned());
             }
@@ -144,6 +145,7 @@ impl<'a> Overlays<'a> {
         let (built, layers) = (object.value(), &self.layers[&Arc::as_ptr(object)]);
         let edits = match rewrite {
             Rewrite::Add(new) => return Ok(Rewrite::Add(moved(new, &layer.value, &built))),
+            Rewrite::Inside(..) => return Ok(rewrite.clone()),
             Rewrite::Edit(edits) => edits,
         };
         let own = layers

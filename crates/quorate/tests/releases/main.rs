@@ -6,6 +6,7 @@
 
 mod fleet;
 mod flux;
+mod values;
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};

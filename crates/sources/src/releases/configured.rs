@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use crate::helm::charts::ChartName;
 use crate::helm::template::{self, HelmOptions};
 use crate::model::object::Object;
+use crate::model::paths::absolute;
 use crate::model::reason::Reason;
 use crate::releases::release::{Chart, Deployed, Release};
 use crate::releases::repository::Repository;
@@ -73,6 +74,18 @@ pub fn environment(object: &Object) -> Option<String> {
             .as_str()?
             .to_owned(),
     )
+}
+
+/// Returns the absolute paths of `quorate.yaml` and of the files of values, if the object is a release in it.
+pub fn files_of_release(object: &Object) -> Vec<PathBuf> {
+    if (object.group(), object.identity.kind.as_str()) != (GROUP, KIND) {
+        return Vec::new();
+    }
+    let configuration = Path::new(&*object.file);
+    let own = ConfiguredRelease::deserialize(&object.value()["spec"]);
+    let values = own.into_iter().flat_map(|own| own.values);
+    let values = values.map(|name| absolute(&configuration.with_file_name(name)));
+    values.chain([absolute(configuration)]).collect()
 }
 
 /// Reads a release of `quorate.yaml`.

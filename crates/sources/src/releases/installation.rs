@@ -1,5 +1,6 @@
 //! A release that was rendered, and can be rendered again with other values.
 
+use std::path::Path;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -8,6 +9,7 @@ use crate::helm::contents::ChartContents;
 use crate::helm::template;
 use crate::kustomize::build::RenderOptions;
 use crate::model::object::Object;
+use crate::model::paths::absolute;
 use crate::model::place::Place;
 use crate::releases::origin::{contents, own_values};
 use crate::releases::release::{Chart, Release};
@@ -49,6 +51,16 @@ impl Installation {
     /// Returns the values that its deployer gives to Helm. Later ones replace earlier ones.
     pub fn layers(&self) -> Vec<Layer> {
         self.release.values.iter().map(layer).collect()
+    }
+
+    /// Returns whether Helm gets a file of values for it. `file` is the name in reports.
+    pub fn reads(&self, file: &str) -> bool {
+        let mut holders = self.release.values.iter().map(|values| &values.holder);
+        holders.any(|holder| match holder {
+            Holder::File(name) => absolute(Path::new(&**name)) == absolute(Path::new(file)),
+            Holder::Text(object, _) => *object.file == *file,
+            _ => false,
+        })
     }
 
     /// Returns the `values.yaml` of its chart, if the chart is a folder of the repository.

@@ -152,6 +152,10 @@ pub(crate) struct InputArgs {
     #[arg(long)]
     pub(crate) no_render: bool,
 
+    /// Do not render charts again to find the values that fix a finding
+    #[arg(long)]
+    pub(crate) no_trials: bool,
+
     /// Follow links that lead out of the given paths
     #[arg(long)]
     pub(crate) follow_links: bool,

@@ -1,5 +1,6 @@
 //! Finds and checks the inputs that the arguments name, for `check`, `map` and `fix`.
 
+use std::path::PathBuf;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use anyhow::Result;
@@ -7,12 +8,34 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use quorate::input::{self, Input};
-use quorate::{Checker, Config, Report, Revision};
+use quorate::{Baseline, Checker, Config, Report, Revision, Trials};
 
 use crate::args::InputArgs;
 use crate::threads::with_progress;
 
+/// The purpose of a check.
+pub(crate) enum Purpose {
+    /// A report without the findings in this baseline, or else in that of the configuration.
+    Report(Option<PathBuf>),
+    /// A new baseline, which has no advice.
+    Baseline,
+    Fix,
+    Map,
+}
+
 impl InputArgs {
+    /// Returns the limit for the search for the values of charts.
+    pub(crate) fn trials(&self, purpose: &Purpose) -> Trials {
+        Trials::new(match purpose {
+            _ if self.no_trials => 0,
+            Purpose::Baseline => 0,
+            // Each takes about as long as the first rendering.
+            Purpose::Report(_) => 2,
+            Purpose::Map => 6,
+            Purpose::Fix => 24,
+        })
+    }
+
     pub(crate) fn config(&self) -> Result<Config> {
         let mut config = match &self.config {
             Some(file) => Config::read(file)?,
@@ -67,6 +90,7 @@ impl InputArgs {
     pub(crate) fn check(
         &self,
         against: Option<&str>,
+        purpose: &Purpose,
         adapt: impl FnOnce(Checker) -> Result<Checker>,
     ) -> Result<(Config, Report)> {
         let config = self.config()?;
@@ -86,16 +110,23 @@ impl InputArgs {
         let inputs = self.find(&config, None)?;
 
         let all = inputs.len() + old.as_ref().map_or(0, Vec::len);
-        let mut report = with_progress(&checker.done(), all, || match &old {
-            Some(old) => checker.check_change(old, &inputs),
-            None => checker.check(&inputs),
-        });
+        let baseline = match purpose {
+            Purpose::Report(file) => file.clone().or_else(|| config.baseline()),
+            _ => None,
+        };
+        let baseline = baseline.map(|file| Baseline::read(&file)).transpose()?;
+        let hide = |report: &mut Report| {
+            let is_complete = against.is_none() && config.is_covered_by(&self.paths);
+            config.apply(report, today(), is_complete);
+            if let Some(baseline) = baseline {
+                baseline.apply(report);
+            }
+        };
 
-        config.apply(
-            &mut report,
-            today(),
-            against.is_none() && config.is_covered_by(&self.paths),
-        );
+        let trials = self.trials(purpose);
+        let report = with_progress(&checker.done(), all, &trials, || {
+            checker.check_with_trials(old.as_deref(), &inputs, &trials, hide)
+        });
         Ok((config, report))
     }
 }

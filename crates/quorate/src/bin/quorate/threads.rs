@@ -2,23 +2,25 @@
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use quorate::Report;
+use quorate::{Report, Trials};
 use rayon::ThreadPoolBuilder;
 
 use crate::progress;
 
-/// Runs a check of `all` inputs. A terminal shows how many are `done`.
+/// Runs a check of `all` inputs. A terminal shows how many are `done`, and then how far the trials are.
 pub(crate) fn with_progress(
     done: &AtomicUsize,
     all: usize,
+    trials: &Trials,
     check: impl FnOnce() -> Report + Send,
 ) -> Report {
-    let text = || match done.load(Ordering::Relaxed) {
-        done if done > all => format!(
+    let text = || match (trials.progress(), done.load(Ordering::Relaxed)) {
+        (Some((done, all)), _) => format!("values tried for {done} of {all} releases"),
+        (None, done) if done > all => format!(
             "{all} files and folders read, {} releases and charts rendered",
             done - all
         ),
-        done => format!("{done} of {all} files and folders read"),
+        (None, done) => format!("{done} of {all} files and folders read"),
     };
     in_threads(|| progress::show(&text, check))
 }

@@ -5,6 +5,8 @@ use std::ops::Range;
 
 use manifest::parse;
 
+use crate::output::fix::text::is_blank;
+
 /// A document in the text of a file.
 pub(super) struct Part {
     pub(super) range: Range<usize>,
@@ -16,6 +18,16 @@ pub(super) struct Part {
 
 /// Returns the documents of a file, by their indexes.
 pub(super) fn documents(text: &str) -> BTreeMap<usize, Part> {
+    // A file of values may have none yet.
+    if is_blank(text) {
+        let whole = Part {
+            range: 0..text.len(),
+            line: 0,
+            objects: 1,
+        };
+        return BTreeMap::from([(0, whole)]);
+    }
+
     // The reader drops a byte order mark.
     let mark = if text.starts_with('\u{feff}') {
         '\u{feff}'.len_utf8()

@@ -20,7 +20,7 @@ use crate::model::diagnostic::Diagnostic;
 use crate::model::repair::{Repair, Rewrite, items};
 use crate::model::report::Report;
 use crate::output::fix::documents::{Part, documents};
-use crate::output::fix::yaml;
+use crate::output::fix::{text, yaml};
 
 /// The reason why a file that is rendered stays as it is.
 const RENDERED: &str = "the object is rendered from a chart, or changed by its deployer";
@@ -98,7 +98,8 @@ pub(super) fn changes(finding: &Diagnostic) -> Option<Result<Vec<Change<'_>>, St
 /// Returns the text of a document after a change, or the reason why it cannot be made.
 pub(super) fn rewritten(text: &str, rewrite: &Rewrite) -> Result<String, String> {
     match rewrite {
-        Rewrite::Edit(edits) => yaml::change(text, edits),
+        Rewrite::Edit(edits) => text::change(text, edits),
+        Rewrite::Inside(path, edits) => text::change_inside(text, *path, edits),
         Rewrite::Add(new) => items(new)
             .iter()
             .try_fold(text.to_owned(), |text, new| yaml::add(&text, new)),

@@ -4,6 +4,7 @@ mod documents;
 mod files;
 mod neighbours;
 mod replacements;
+mod text;
 pub(crate) mod yaml;
 
 pub use files::{FixedFile, Fixes, fixes};

@@ -55,6 +55,8 @@ struct FindingEntry<'a> {
     advice: &'a str,
     see: Option<&'a str>,
     fixable: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    values: Option<&'a serde_json::Value>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     kustomizations: Vec<&'a str>,
 }
@@ -186,6 +188,7 @@ fn finding(diagnostic: &Diagnostic, fixable: bool) -> FindingEntry<'_> {
         advice: &diagnostic.advice,
         see: diagnostic.see.as_deref(),
         fixable,
+        values: diagnostic.values.as_ref(),
         kustomizations: diagnostic
             .place
             .kustomizations

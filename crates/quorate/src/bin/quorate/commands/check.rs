@@ -10,6 +10,7 @@ use quorate::report::{ci, human, json, junit, sarif};
 use quorate::{Baseline, Level, Report, Status};
 
 use crate::args::{CheckArgs, FailOn, Format, Output};
+use crate::inputs::Purpose;
 use crate::terminal::{TROUBLE, print};
 
 pub(crate) fn run(args: &CheckArgs) -> Result<u8> {
@@ -30,16 +31,22 @@ pub(crate) fn run(args: &CheckArgs) -> Result<u8> {
         crate::commands::test::NO_WASM
     );
 
-    let (config, mut report) = args.inputs.check(args.against.as_deref(), |checker| {
-        #[cfg(feature = "wasm")]
-        let checker = checker.with_modules(&args.module)?;
-        #[cfg(feature = "wasm")]
-        let checker = match &args.policies {
-            Some(file) => checker.with_policies(file, args.policy_modules.as_deref())?,
-            None => checker,
-        };
-        Ok(checker)
-    })?;
+    let purpose = match args.write_baseline {
+        Some(_) => Purpose::Baseline,
+        None => Purpose::Report(args.baseline.clone()),
+    };
+    let (config, mut report) = args
+        .inputs
+        .check(args.against.as_deref(), &purpose, |checker| {
+            #[cfg(feature = "wasm")]
+            let checker = checker.with_modules(&args.module)?;
+            #[cfg(feature = "wasm")]
+            let checker = match &args.policies {
+                Some(file) => checker.with_policies(file, args.policy_modules.as_deref())?,
+                None => checker,
+            };
+            Ok(checker)
+        })?;
 
     let not_judged = report
         .systems
@@ -49,9 +56,6 @@ pub(crate) fn run(args: &CheckArgs) -> Result<u8> {
     let lacks_judgement = (args.require_judged || config.require_judged) && not_judged > 0;
     if let Some(file) = &args.write_baseline {
         return write_baseline(&report, file, not_judged, lacks_judgement);
-    }
-    if let Some(file) = args.baseline.clone().or_else(|| config.baseline()) {
-        Baseline::read(&file)?.apply(&mut report);
     }
 
     if args

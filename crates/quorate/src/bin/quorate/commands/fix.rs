@@ -10,6 +10,7 @@ use quorate::{Diagnostic, Report, fix};
 use similar::TextDiff;
 
 use crate::args::FixArgs;
+use crate::inputs::Purpose;
 use crate::terminal::{TROUBLE, print};
 
 /// The most times that fixes may need further fixes. For example, a third member needs a budget.
@@ -21,7 +22,7 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
     let mut round = 0;
     loop {
         round += 1;
-        let (_, mut report) = args.inputs.check(None, Ok)?;
+        let (_, mut report) = args.inputs.check(None, &Purpose::Fix, Ok)?;
         fix::withhold_new_objects(&mut report, &args.inputs.paths);
         let mut left = Vec::new();
 

@@ -4,9 +4,10 @@ use std::io::{self, Write};
 
 use anyhow::{Result, ensure};
 use quorate::report::{json, map, markdown, page};
-use quorate::{Checker, Report, Revision};
+use quorate::{Checker, Report, Revision, Trials};
 
 use crate::args::{MapArgs, MapFormat};
+use crate::inputs::Purpose;
 use crate::terminal::{TROUBLE, print};
 use crate::threads::with_progress;
 
@@ -20,9 +21,17 @@ pub(crate) fn run(args: &MapArgs) -> Result<u8> {
     let read = |revision: Option<&Revision>| -> Result<Report> {
         let checker = args.inputs.adapt(Checker::mapping(&config)?);
         let inputs = args.inputs.find(&config, revision)?;
-        Ok(with_progress(&checker.done(), inputs.len(), || {
-            checker.check(&inputs)
-        }))
+        // A comparison shows no advice.
+        let trials = match args.against {
+            Some(_) => Trials::default(),
+            None => args.inputs.trials(&Purpose::Map),
+        };
+        Ok(with_progress(
+            &checker.done(),
+            inputs.len(),
+            &trials,
+            || checker.check_with_trials(None, &inputs, &trials, |_| {}),
+        ))
     };
 
     let report = read(None)?;

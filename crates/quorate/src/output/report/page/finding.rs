@@ -21,6 +21,8 @@ pub(super) struct FindingView {
     pub(super) fix: Vec<FixPart>,
     /// The YAML of an object to create.
     pub(super) creates: Option<String>,
+    /// The YAML of the values of a chart to set.
+    pub(super) values: Option<String>,
     pub(super) policy: String,
     pub(super) code: String,
     pub(super) see: Option<String>,
@@ -49,6 +51,7 @@ impl FindingView {
             why: safe(&finding.why),
             fix: fix(finding),
             creates: finding.creates.as_ref().map(yaml),
+            values: finding.values.as_ref().map(yaml),
             policy: safe(&finding.policy),
             code: safe(&finding.code),
             see: finding.see.clone(),

@@ -1,0 +1,327 @@
+//! Turns the result of a search into advice for the owner of a release, and into the changes that `quorate fix` makes.
+
+use serde_json::{Value, json};
+use sources::{Installation, Place};
+use workload::Path;
+use workload::edit::{Edit, one_line_yaml};
+
+use crate::model::repair::{DocumentChange, Needs, Repair, Rewrite};
+use crate::trial::values::bench::Tried;
+use crate::trial::values::goal::{Goal, Topic};
+use crate::trial::values::home::{Home, Homes};
+use crate::trial::values::patch;
+use crate::trial::values::search::{Found, Proven};
+use crate::trial::values::setting::{Setting, nested};
+
+const POST_RENDERERS: &str = "postRenderers";
+
+/// The result of the search for one goal of a release.
+pub(super) struct Outcome {
+    pub(super) goal: Goal,
+    pub(super) found: Found,
+    /// A patch that has passed its trial, if no value has.
+    pub(super) patch: Option<(Value, Tried)>,
+}
+
+pub(super) struct Advice {
+    pub(super) text: String,
+    pub(super) repair: Repair,
+    pub(super) needs: Needs,
+    /// The values to set, as a file of values has them.
+    pub(super) values: Option<Value>,
+    /// Whether the object that the finding proposes is a part of it.
+    pub(super) has_object: bool,
+}
+
+/// All releases of a check, each with its outcomes. Releases can share a document, so advice for one depends on the others.
+pub(super) struct Adviser<'a> {
+    pub(super) releases: &'a [(&'a Installation, Vec<Outcome>)],
+    pub(super) homes: Homes,
+}
+
+impl Adviser<'_> {
+    /// Returns the advice about an outcome. `None` if the trials have nothing to add to that of the rule.
+    pub(super) fn advise(&mut self, release: &Installation, outcome: &Outcome) -> Option<Advice> {
+        let (opening, is_final) = match &outcome.found {
+            Found::Values(proven) => return Some(self.set(release, &outcome.goal, proven)),
+            Found::Nothing => ("no value for this was found in the chart", true),
+            Found::Unfinished => (
+                "no value was found yet, and quorate fix --diff tries more",
+                false,
+            ),
+        };
+
+        // The author of a chart can edit its templates.
+        let template = Installation::template_of(&outcome.goal.object)?;
+        if release.deployer.is_none() && !template.starts_with("charts/") {
+            return None;
+        }
+        let mut advice = match (&outcome.patch, outcome.goal.creates()) {
+            (Some((patch, tried)), _) => self.patch(release, &outcome.goal, patch, tried),
+            (None, Some(object)) => self.add(release, object),
+            (None, None) if matches!(outcome.goal.topic, Topic::Other | Topic::Practice) => {
+                return None;
+            }
+            (None, None) => Advice::left(outcome.goal.finding()?.advice.clone(), opening),
+        };
+        advice.text = format!("{opening}; {}", advice.text);
+        if !is_final {
+            advice.repair = Repair::Left("a value of the chart may still help".to_owned());
+        }
+        Some(advice)
+    }
+
+    fn set(&mut self, release: &Installation, goal: &Goal, proven: &Proven) -> Advice {
+        let mut shown = None;
+        let mut change = |setting: &Setting| {
+            let homes = self
+                .homes
+                .of(release, &setting.key, proven.is_of_dependency);
+            let own = homes
+                .iter()
+                .find(|home| self.fits_all(release, home, setting, proven));
+            shown = shown.take().or(own.or(homes.first()).map(Home::to_string));
+            match own {
+                Some(home) => Ok(home.change(setting)),
+                None if homes.is_empty() => Err("no file in the checked paths can take the value"),
+                None => Err("other releases read the same values, and do not need this change"),
+            }
+        };
+        let changes: Vec<_> = proven.settings.iter().map(&mut change).collect();
+        let changes: Result<Vec<DocumentChange>, _> = changes.into_iter().collect();
+
+        let settings: Vec<String> = proven.settings.iter().map(Setting::to_string).collect();
+        let place = shown.unwrap_or_else(|| spoken(release.place()));
+        let is_example = goal.is_guess
+            && proven
+                .settings
+                .iter()
+                .any(|setting| !setting.value.is_boolean());
+        let text = format!("set {} ({place})", settings.join(" and "));
+        Advice {
+            values: Some(nested(&proven.settings)),
+            ..Advice::tried(text, changes, goal, &proven.tried, is_example)
+        }
+    }
+
+    /// Returns whether each other release that would get a setting from this home has passed a trial with it.
+    fn fits_all(
+        &mut self,
+        release: &Installation,
+        home: &Home,
+        setting: &Setting,
+        proven: &Proven,
+    ) -> bool {
+        let wants = |outcome: &Outcome| match &outcome.found {
+            Found::Values(other) => {
+                other.settings.contains(setting) && other.tried.objection.is_none()
+            }
+            _ => false,
+        };
+        self.releases.iter().all(|(other, outcomes)| {
+            std::ptr::eq(*other, release)
+                || other.chart() != release.chart() && !other.reads(&home.file)
+                || outcomes.iter().any(wants)
+                || !self
+                    .homes
+                    .of(other, &setting.key, proven.is_of_dependency)
+                    .iter()
+                    .any(|own| own.is_same(home))
+        })
+    }
+
+    fn patch(
+        &mut self,
+        release: &Installation,
+        goal: &Goal,
+        patch: &Value,
+        tried: &Tried,
+    ) -> Advice {
+        let line = one_line_yaml(patch);
+        let without_place =
+            |text: String| (text, Err("only a HelmRelease has a field for such a patch"));
+        let (text, changes) = match kind(release) {
+            "HelmRelease" => {
+                let renderer = json!({ "kustomize": { "patches": [patch::entry(patch)] } });
+                let edit = Edit::append(Path::fields("spec").field(POST_RENDERERS), renderer);
+                let has_patch = |outcome: &Outcome| {
+                    outcome
+                        .patch
+                        .as_ref()
+                        .is_some_and(|(other, _)| other == patch)
+                };
+                let home = self.own_document(release, has_patch);
+
+                let place = home
+                    .as_ref()
+                    .map_or_else(|_| spoken(release.place()), Home::to_string);
+                let text = format!(
+                    "add a post renderer with this patch to spec.postRenderers ({place}): {line}"
+                );
+                (
+                    text,
+                    home.map(|home| vec![home.rewrite(Rewrite::Edit(vec![edit]))]),
+                )
+            }
+            "Application" | "ApplicationSet" => without_place(format!(
+                "Argo CD has no post renderers, so deploy the chart by helmCharts of a kustomization with this patch: {line}"
+            )),
+            "HelmChart" => without_place(format!(
+                "K3s has no post renderers, so deploy a copy of the chart whose template has these fields: {line}"
+            )),
+            _ => without_place(format!(
+                "apply this patch by kustomize in a post renderer of Helm: {line}"
+            )),
+        };
+        Advice::tried(text, changes, goal, tried, goal.is_guess)
+    }
+
+    /// Returns the advice to deploy an object together with a release.
+    fn add(&mut self, release: &Installation, object: &Value) -> Advice {
+        let place = spoken(release.place());
+        let kind_of_object = object["kind"].as_str().unwrap_or("object");
+        let text = match kind(release) {
+            "Application" | "ApplicationSet" => {
+                format!(
+                    "deploy this {kind_of_object} by another source of the application ({place})"
+                )
+            }
+            "" => format!(
+                "add this {kind_of_object} to the templates of {}",
+                release.chart()
+            ),
+            _ => format!("deploy this {kind_of_object} beside the release ({place})"),
+        };
+        let repair = match self.beside(release, object) {
+            Ok(change) => Repair::Elsewhere(vec![change]),
+            Err(reason) => Repair::Left(reason.to_owned()),
+        };
+        Advice {
+            repair,
+            has_object: true,
+            ..Advice::left(text, "")
+        }
+    }
+
+    /// Returns the change that adds an object behind the deployer, if the cluster then gets it as it is.
+    fn beside(
+        &mut self,
+        release: &Installation,
+        object: &Value,
+    ) -> Result<DocumentChange, &'static str> {
+        const ELSEWHERE: &str =
+            "an object beside the release may reach another cluster or namespace";
+        let deployer = release
+            .deployer
+            .as_ref()
+            .filter(|_| ["HelmRelease", "HelmChart"].contains(&kind(release)));
+        let applied = deployer.ok_or(ELSEWHERE)?.value();
+        let home = self.own_document(release, |outcome| {
+            matches!(outcome.found, Found::Nothing) && outcome.goal.creates() == Some(object)
+        })?;
+        let written = self.homes.written(&home).ok_or(ELSEWHERE)?;
+
+        // A kustomization that gives the deployer a namespace or labels would give them to the object, too.
+        let [applied_metadata, metadata] = [&applied["metadata"], &written["metadata"]];
+        let is_direct = deployer.is_some_and(|deployer| deployer.document().is_some());
+        let keeps_namespace =
+            is_direct || applied_metadata["namespace"] == object["metadata"]["namespace"];
+        if applied["spec"].get("kubeConfig").is_some()
+            || !keeps_namespace
+            || applied_metadata["labels"] != metadata["labels"]
+        {
+            return Err(ELSEWHERE);
+        }
+        Ok(home.rewrite(Rewrite::Add(object.clone())))
+    }
+
+    /// Returns the document that declares a release, unless it also declares one that lacks an outcome which `agrees`.
+    fn own_document(
+        &mut self,
+        release: &Installation,
+        agrees: impl Fn(&Outcome) -> bool,
+    ) -> Result<Home, &'static str> {
+        let mut document = |release: &Installation| {
+            let deployer = release.deployer.as_ref()?;
+            self.homes
+                .in_object(deployer, "/spec", &[POST_RENDERERS.to_owned()])
+                .pop()
+        };
+        let home = document(release).ok_or("no file in the checked paths declares the release")?;
+        let others = self.releases.iter().filter(|(other, _)| {
+            other.chart() == release.chart() && !std::ptr::eq(*other, release)
+        });
+        let mut differing = others.filter(|(_, outcomes)| !outcomes.iter().any(&agrees));
+        if differing.any(|(other, _)| document(other).is_some_and(|own| own.is_same(&home))) {
+            return Err("other releases come from the same file, and do not need this change");
+        }
+        Ok(home)
+    }
+}
+
+impl Advice {
+    fn left(text: String, reason: &str) -> Self {
+        Self {
+            text,
+            repair: Repair::Left(reason.to_owned()),
+            needs: Needs::default(),
+            values: None,
+            has_object: false,
+        }
+    }
+
+    /// Returns the advice for a change that has passed its trial, with its conditions.
+    fn tried(
+        mut text: String,
+        changes: Result<Vec<DocumentChange>, &str>,
+        goal: &Goal,
+        tried: &Tried,
+        is_example: bool,
+    ) -> Self {
+        if let Some(step) = &tried.first {
+            text = format!("first {step}; then {text}");
+        }
+        if let Some(refusal) = &tried.refusal {
+            text = format!("{text}; {refusal}");
+        }
+        if goal.topic == Topic::Data {
+            text.push_str("; back up its data first");
+        }
+        if is_example {
+            text.push_str("; this is an example, so choose what fits the container");
+        }
+
+        let decision = match goal.topic {
+            Topic::Practice => Some("the right value depends on the image"),
+            _ if is_example => Some("the value is only an example"),
+            Topic::Members if goal.members == 1 && !goal.edits.is_empty() => Some(
+                "a single member may be meant, and several must be configured to find each other",
+            ),
+            _ => tried.refusal.as_deref().or(tried.objection.as_deref()),
+        };
+        let repair = match decision.map_or(changes, Err) {
+            Ok(changes) => Repair::Elsewhere(changes),
+            Err(reason) => Repair::Left(reason.to_owned()),
+        };
+        Self {
+            repair,
+            needs: tried.needs,
+            ..Self::left(text, "")
+        }
+    }
+}
+
+/// Returns the kind of the object that declares a release; empty for a chart by itself.
+fn kind(release: &Installation) -> &str {
+    release
+        .deployer
+        .as_ref()
+        .map_or("", |deployer| &deployer.identity.kind)
+}
+
+fn spoken(place: &Place) -> String {
+    match place.location {
+        Some(location) => format!("{}:{}", place.file, location.line),
+        None => place.file.to_string(),
+    }
+}

@@ -1,0 +1,196 @@
+//! Proposes values that a chart copies into an object, such as `affinity`, and gives them the content that a rule asks for.
+
+use serde_json::{Map, Value};
+use workload::Path;
+use workload::edit::{self, Edit};
+use workload::path::Segment;
+
+use crate::trial::values::goal::Goal;
+use crate::trial::values::ranking::{Ranking, word};
+use crate::trial::values::setting::{Key, Setting, child, is_empty};
+use crate::trial::values::switches::turn_on;
+
+/// Returns the sets of values that may have the effect of these edits, the likeliest first.
+pub(super) fn for_edits(goal: &Goal, edits: &[Edit], ranking: &Ranking<'_>) -> Vec<Vec<Setting>> {
+    let mut after = Value::clone(&goal.value);
+    let (Some(first), Ok(())) = (edits.first(), edit::apply(&mut after, edits)) else {
+        return Vec::new();
+    };
+    let at =
+        |object: &Value, path: Path| object.pointer(&path.pointer()).cloned().unwrap_or_default();
+
+    let mut proposals = Vec::new();
+    if let [Edit::Set { path, value }] = edits {
+        let old = at(&goal.value, *path);
+        let keys = ranking.best(|_, key| {
+            ranking.is_on_the_line(key) && !old.is_null() && *ranking.value(key) == old
+        });
+        proposals.extend(
+            keys.into_iter()
+                .map(|key| vec![ranking.setting(key.clone(), value.clone())]),
+        );
+    }
+
+    for (path, field) in blocks(first.path()) {
+        if !edits.iter().all(|edit| edit.path().is_within(path)) {
+            continue;
+        }
+        let (old, new) = (at(&goal.value, path), at(&after, path));
+        let mut keys = ranking.best(|name, _| is_named(name, &field));
+        // `customStartupProbe` replaces the whole of `startupProbe`.
+        keys.sort_by_key(|key| key.last().is_some_and(|name| name.starts_with("custom")));
+        for key in keys {
+            proposals.extend(forms(ranking, key, &old, &new));
+        }
+    }
+    proposals
+}
+
+/// Returns the sets of values that may add an object to the release.
+pub(super) fn for_object(object: &Value, ranking: &Ranking<'_>) -> Vec<Vec<Setting>> {
+    const LISTS: [&str; 4] = [
+        "extraobjects",
+        "extradeploy",
+        "extramanifests",
+        "extraresources",
+    ];
+    let propose = |key: &Key| {
+        let mut items = ranking.value(key).as_array()?.clone();
+        items.push(object.clone());
+        Some(vec![ranking.setting(key.clone(), items)])
+    };
+    let lists = ranking.best(|name, _| LISTS.contains(&name));
+    lists.into_iter().filter_map(propose).collect()
+}
+
+/// Returns the fields on the way to a path that charts have values for: those of a `spec` or a container, and the parts of `affinity`.
+fn blocks(path: Path) -> Vec<(Path, String)> {
+    let mut blocks = Vec::new();
+    let mut rest = path;
+    while let Some((parent, last)) = rest.split_last() {
+        let above = parent.split_last().map(|(_, above)| above);
+        if let (Segment::Field(name), Some(Segment::Field("spec" | "affinity") | Segment::Index(_))) =
+            (last, above)
+            && !["template", "containers", "initContainers", "value"].contains(&name)
+        {
+            blocks.insert(0, (rest, word(name)));
+        }
+        rest = parent;
+    }
+    blocks
+}
+
+fn is_named(name: &str, field: &str) -> bool {
+    // `podAffinity` is another field than `affinity`.
+    name.strip_suffix(field).is_some_and(|prefix| {
+        ["", "custom", "container"].contains(&prefix) || prefix == "pod" && field != "affinity"
+    })
+}
+
+/// Returns the ways in which a value may turn a field from `old` into `new`.
+fn forms(ranking: &Ranking<'_>, key: &Key, old: &Value, new: &Value) -> Vec<Vec<Setting>> {
+    let whole = |value: Value| vec![ranking.setting(key.clone(), value)];
+    let text = || whole(yaml_serde::to_string(new).unwrap_or_default().into());
+    let now = ranking.value(key);
+    match (now, new) {
+        (_, Value::Null) => vec![
+            whole(ranking.template.default(key).clone()),
+            whole("".into()),
+        ],
+        (Value::String(_), Value::Object(_) | Value::Array(_)) => vec![text()],
+        (Value::Null, Value::Object(_) | Value::Array(_)) => vec![whole(new.clone()), text()],
+        (Value::Object(fields), Value::Array(items)) => {
+            let is_new = |item: &&Value| old.as_array().is_none_or(|old| !old.contains(item));
+            let mut forms = Vec::from_iter(
+                items
+                    .iter()
+                    .find(is_new)
+                    .and_then(|item| one_constraint(ranking, key, fields, item)),
+            );
+            // Some charts write `{}` for an empty list, and others go through the keys of a mapping.
+            if fields.is_empty() {
+                let is_mapping = ranking.template.text.contains("\"topologyKey\" $");
+                forms.insert(usize::from(is_mapping).min(forms.len()), whole(new.clone()));
+            }
+            forms
+        }
+        (Value::Object(fields), Value::Object(_)) if !fields.is_empty() => {
+            let mut changed = Vec::new();
+            add_changes(ranking, key, old, new, &mut changed);
+
+            // A section with a switch has the chart's own settings, and rarely takes others.
+            let on = turn_on(ranking, key);
+            let known = changed
+                .iter()
+                .filter(|setting| ranking.template.keys.contains(&setting.key));
+            let known: Vec<Setting> = on.iter().chain(known).cloned().collect();
+            let all = [on, changed].concat();
+            if fields.contains_key("enabled") {
+                vec![known, all]
+            } else {
+                vec![all]
+            }
+        }
+        (Value::Array(_), Value::Array(_)) => vec![whole(with_own_items(now, old, new))],
+        _ => vec![whole(new.clone())],
+    }
+}
+
+/// Returns a topology spread constraint for a chart that takes the fields of a single one, or a mapping by `topologyKey`.
+fn one_constraint(
+    ranking: &Ranking<'_>,
+    key: &Key,
+    now: &Map<String, Value>,
+    constraint: &Value,
+) -> Option<Vec<Setting>> {
+    let mut fields = constraint.as_object()?.clone();
+    fields.remove("labelSelector");
+    if now.contains_key("whenUnsatisfiable") || now.contains_key("enabled") {
+        let settings = fields
+            .into_iter()
+            .map(|(name, value)| ranking.setting(child(key, &name), value));
+        let known = settings.filter(|setting| ranking.template.keys.contains(&setting.key));
+        return Some(turn_on(ranking, key).into_iter().chain(known).collect());
+    }
+    let topology_key = fields.remove("topologyKey")?;
+    Some(vec![
+        ranking.setting(child(key, topology_key.as_str()?), fields),
+    ])
+}
+
+/// Adds a setting for each field that differs. Helm merges them with the others.
+fn add_changes(
+    ranking: &Ranking<'_>,
+    key: &[String],
+    old: &Value,
+    new: &Value,
+    settings: &mut Vec<Setting>,
+) {
+    match new {
+        _ if old == new => {}
+        Value::Object(fields) => {
+            for (name, new) in fields {
+                add_changes(ranking, &child(key, name), &old[name], new, settings);
+            }
+        }
+        _ => settings
+            .push(ranking.setting(key.to_vec(), with_own_items(ranking.value(key), old, new))),
+    }
+}
+
+/// Returns a list with the unchanged items as the values have them now, because these may hold templates or variables.
+fn with_own_items(now: &Value, old: &Value, new: &Value) -> Value {
+    let mut items = new.clone();
+    if let (Some(own), Some(old), Some(items)) =
+        (now.as_array(), old.as_array(), items.as_array_mut())
+        && !is_empty(now)
+        && own.len() == old.len()
+    {
+        for ((item, old), own) in items.iter_mut().zip(old).zip(own) {
+            if item == old {
+                item.clone_from(own);
+            }
+        }
+    }
+    items
+}

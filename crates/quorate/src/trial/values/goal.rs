@@ -1,0 +1,285 @@
+//! The things that a trial tries to reach: a finding that is gone, or members that survive the loss of a zone.
+
+use std::sync::Arc;
+
+use policy::{Disruption, Fact};
+use serde_json::{Value, json};
+use sources::Object;
+use workload::Path;
+use workload::edit::Edit;
+
+use crate::model::diagnostic::Diagnostic;
+use crate::model::effect::Outcome;
+use crate::model::evidence::{Evidence, worst};
+use crate::model::system::System;
+
+pub(super) const NODE: &str = "kubernetes.io/hostname";
+pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
+
+/// The number of zones that advice can count on. Most regions have no more.
+pub(super) const ZONES: i64 = 3;
+
+const POD: &str = "spec.template.spec";
+const TERMS: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+const CONSTRAINTS: &str = "topologySpreadConstraints";
+
+/// The part of a chart that a goal is about. Trials take them in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Topic {
+    Members,
+    Nodes,
+    Budget,
+    Data,
+    Probes,
+    Other,
+    Zones,
+    /// Users and resources. The right values depend on the image, so the owner decides.
+    Practice,
+}
+
+#[derive(Clone)]
+pub(super) enum Aim {
+    /// The finding at this position of the report is gone.
+    Finding(usize, Box<Diagnostic>),
+    /// The system at this position of the report has at most this many members in a zone.
+    Zones { system: usize, most: i64 },
+}
+
+#[derive(Clone)]
+pub(super) struct Goal {
+    pub(super) aim: Aim,
+    pub(super) topic: Topic,
+    /// The object to change, and its value.
+    pub(super) object: Arc<Object>,
+    pub(super) value: Arc<Value>,
+    /// The field, as a JSON Pointer.
+    pub(super) pointer: String,
+    /// The ways to reach it by editing the object, the best first.
+    pub(super) edits: Vec<Vec<Edit>>,
+    /// Whether the edits hold a guess, which the owner must confirm.
+    pub(super) is_guess: bool,
+    /// The number of pods that it is about.
+    pub(super) members: i64,
+}
+
+impl Goal {
+    /// Returns the goal to remove a finding about one of the objects of a release.
+    pub(super) fn of_finding(
+        position: usize,
+        finding: &Diagnostic,
+        object: &Arc<Object>,
+        release: &[Arc<Object>],
+    ) -> Self {
+        let topic = match &*finding.policy {
+            "odd-replicas" => Topic::Members,
+            "anti-affinity" if finding.code.starts_with("zone-") => Topic::Zones,
+            "anti-affinity" => Topic::Nodes,
+            "disruption-budget" => Topic::Budget,
+            "persistent-data" => Topic::Data,
+            "probes" => Topic::Probes,
+            _ if finding.is_practice => Topic::Practice,
+            _ => Topic::Other,
+        };
+        let value = object.value();
+        let members =
+            selected(&value, release).map_or_else(|| replicas(&value), |it| replicas(&it));
+        let mut goal = Self {
+            aim: Aim::Finding(position, Box::new(finding.clone())),
+            topic,
+            object: Arc::clone(object),
+            value,
+            pointer: finding.path.clone(),
+            edits: Vec::new(),
+            is_guess: false,
+            members,
+        };
+
+        if finding.edits.is_empty() {
+            goal.edits
+                .extend(goal.guess(release).map(|edit| vec![edit]));
+            goal.is_guess = !goal.edits.is_empty();
+        } else {
+            goal.edits.push(finding.edits.clone());
+        }
+
+        let terms = Path::fields(POD).join(Path::fields(TERMS));
+        if finding.edits.iter().any(|edit| edit.path() == terms) {
+            goal.edits.push(goal.spread(NODE, members));
+        } else if topic == Topic::Zones && members <= ZONES {
+            goal.edits.push(goal.term(ZONE));
+        }
+        goal
+    }
+
+    /// Returns the goal to spread a system with one workload over zones. `None` if it survives the loss of one, or cannot.
+    pub(super) fn of_zones(position: usize, system: &System, object: &Arc<Object>) -> Option<Self> {
+        let (members, value) = (system.members?, object.value());
+        let most = (members + ZONES - 1) / ZONES;
+        let can_survive = most <= members - system.needed().unwrap_or(1);
+        let is_open =
+            zone_advice(system).is_some() && in_one_zone(system).is_none_or(|now| now > most);
+        if !can_survive || !is_open || replicas(&value) != members {
+            return None;
+        }
+
+        let mut goal = Self {
+            aim: Aim::Zones {
+                system: position,
+                most,
+            },
+            topic: Topic::Zones,
+            object: Arc::clone(object),
+            value,
+            pointer: Path::fields(POD).field(CONSTRAINTS).pointer(),
+            edits: Vec::new(),
+            is_guess: false,
+            members,
+        };
+        goal.edits.push(goal.spread(ZONE, ZONES));
+        if members <= ZONES {
+            goal.edits.push(goal.term(ZONE));
+        }
+        Some(goal)
+    }
+
+    pub(super) fn finding(&self) -> Option<&Diagnostic> {
+        match &self.aim {
+            Aim::Finding(_, finding) => Some(finding),
+            Aim::Zones { .. } => None,
+        }
+    }
+
+    /// Returns the object whose creation reaches it.
+    pub(super) fn creates(&self) -> Option<&Value> {
+        self.finding()?.creates.as_ref()
+    }
+
+    /// Returns the container that its field is in.
+    pub(super) fn container(&self) -> Option<(Path, &Value)> {
+        let rest = self
+            .pointer
+            .strip_prefix("/spec/template/spec/containers/")?;
+        let index = rest.split('/').next()?.parse().ok()?;
+        let path = Path::fields(POD).field("containers").index(index);
+        Some((path, self.value.pointer(&path.pointer())?))
+    }
+
+    /// Returns an edit for a missing field whose content no rule knows. A trial with it shows which value sets the field.
+    fn guess(&self, release: &[Arc<Object>]) -> Option<Edit> {
+        let (path, container) = self.container()?;
+        let field = self.pointer.strip_prefix(&path.pointer())?;
+        let value = match field {
+            _ if self.value.pointer(&self.pointer).is_some() => return None,
+            "/readinessProbe" => {
+                json!({ "tcpSocket": { "port": served_port(container, release)? } })
+            }
+            "/resources/requests/cpu" => json!("100m"),
+            "/resources/limits/memory" => {
+                let request = container.pointer("/resources/requests/memory");
+                request.cloned().unwrap_or_else(|| json!("2Gi"))
+            }
+            _ => return None,
+        };
+        Some(Edit::set(
+            path.join(Path::fields(&field.replace('/', "."))),
+            value,
+        ))
+    }
+
+    fn term(&self, topology_key: &str) -> Vec<Edit> {
+        let selector = &self.value["spec"]["selector"];
+        let term = json!({ "labelSelector": selector, "topologyKey": topology_key });
+        vec![Edit::append(
+            Path::fields(POD).join(Path::fields(TERMS)),
+            term,
+        )]
+    }
+
+    /// Returns the edits that spread the members evenly over at least so many domains.
+    fn spread(&self, topology_key: &str, domains: i64) -> Vec<Edit> {
+        let path = Path::fields(POD).field(CONSTRAINTS);
+        let constraint = json!({
+            "labelSelector": self.value["spec"]["selector"],
+            "maxSkew": 1,
+            "minDomains": domains,
+            "topologyKey": topology_key,
+            "whenUnsatisfiable": "DoNotSchedule",
+        });
+        let existing = self
+            .value
+            .pointer(&path.pointer())
+            .and_then(Value::as_array);
+        let mut existing = existing.into_iter().flatten();
+        vec![
+            match existing.position(|other| other["topologyKey"] == topology_key) {
+                Some(index) => Edit::set(path.index(index), constraint),
+                None => Edit::append(path, constraint),
+            },
+        ]
+    }
+}
+
+pub(super) fn replicas(workload: &Value) -> i64 {
+    workload["spec"]["replicas"].as_i64().unwrap_or(1)
+}
+
+/// Returns the workload of a release whose pods a budget selects by their labels.
+pub(super) fn selected(budget: &Value, release: &[Arc<Object>]) -> Option<Arc<Value>> {
+    let wanted = budget.pointer("/spec/selector/matchLabels")?.as_object()?;
+    let is_workload = |object: &&Arc<Object>| {
+        budget["kind"] == "PodDisruptionBudget"
+            && ["StatefulSet", "Deployment"].contains(&object.identity.kind.as_str())
+    };
+    let mut workloads = release
+        .iter()
+        .filter(is_workload)
+        .map(|object| object.value());
+    workloads.find(|workload| {
+        let labels = &workload["spec"]["template"]["metadata"]["labels"];
+        wanted.iter().all(|(name, value)| labels[name] == *value)
+    })
+}
+
+/// Returns the first port of a container to which a Service of the release sends requests.
+fn served_port<'a>(container: &'a Value, release: &[Arc<Object>]) -> Option<&'a Value> {
+    let services = release
+        .iter()
+        .filter(|object| object.identity.kind == "Service");
+    let services: Vec<Arc<Value>> = services.map(|service| service.value()).collect();
+    let is_served = |port: &&Value| {
+        let lists = services
+            .iter()
+            .filter_map(|service| service["spec"]["ports"].as_array());
+        lists.flatten().any(|served| {
+            let target = served.get("targetPort").unwrap_or(&served["port"]);
+            *target == port["containerPort"] || *target == port["name"]
+        })
+    };
+    container["ports"]
+        .as_array()?
+        .iter()
+        .find(is_served)?
+        .get("containerPort")
+}
+
+fn about_zones(system: &System) -> impl Iterator<Item = &Evidence> {
+    let rows = system.disruptions.iter();
+    rows.filter(|row| row.disruption == Disruption::ZoneFails)
+        .flat_map(|row| &row.evidence)
+        .filter(|known| known.fact == Fact::PerZone)
+}
+
+/// Returns the most members of a system that can be in one zone, if that is shown.
+pub(super) fn in_one_zone(system: &System) -> Option<i64> {
+    let (_, most) = worst(about_zones(system), Fact::PerZone)?;
+    about_zones(system).all(Evidence::is_shown).then_some(most)
+}
+
+/// Returns the advice of the map about the zones of a system, unless it comes from a finding.
+pub(super) fn zone_advice(system: &System) -> Option<&str> {
+    let mut rows = system.disruptions.iter();
+    let row = rows.find(|row| row.disruption == Disruption::ZoneFails)?;
+    let mut own = about_zones(system).filter(|known| known.finding().is_none());
+    let known = own.find(|known| !known.advice.is_empty())?;
+    (row.outcome != Outcome::Survives).then_some(&known.advice)
+}

@@ -1,0 +1,3 @@
+apiVersion: v2
+name: blocks
+version: 1.0.0

@@ -1,0 +1,4 @@
+affinity: ""
+podDisruptionBudget:
+  enabled: false
+  minAvailable: "1"
