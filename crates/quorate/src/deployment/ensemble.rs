@@ -64,11 +64,14 @@ pub(super) fn of_deployment(review: &Review<'_>) -> Result<Option<Ensemble>, Rul
 
     let pod = review.object.dig("spec.template.spec")?;
     let volumes = pod.items_at("volumes")?;
-    let has_claim = volumes
-        .iter()
-        .any(|volume| volume.value_at("persistentVolumeClaim").is_some());
+    let has_volume = |source| {
+        volumes
+            .iter()
+            .any(|volume| volume.value_at(source).is_some())
+    };
+    let has_disk = has_volume("persistentVolumeClaim") || quorum.votes() && has_volume("hostPath");
     let storage = system.storage();
-    let is_database = has_claim || storage.is_kept() && !storage.has_alike_clients;
+    let is_database = has_disk || storage.is_kept() && !storage.has_alike_clients;
 
     let containers = pod.items_at("containers")?;
     let mut containers = containers.iter().filter_map(Node::value);
