@@ -101,11 +101,15 @@ fn a_node_can_be_drained_exactly_if_its_pod_was_evicted() {
 #[test]
 fn no_answer_contradicts_kubectl_drain() {
     let text = fs::read_to_string(corpus::root().join("test-data/recorded/nodes.jsonl")).unwrap();
-    let (mut wrong, mut answers) = (Vec::new(), Vec::new());
+    let (mut wrong, mut answers, mut moves) = (Vec::new(), Vec::new(), Vec::new());
     for line in text.lines().skip(1) {
         let recorded: Value = serde_json::from_str(line).unwrap();
         let report =
             cluster(&json!({ "apiVersion": "v1", "kind": "List", "items": recorded["objects"] }));
+        if let Some(has_moved) = recorded["moved"].as_bool() {
+            let holds = report["nodes"][0]["heldBy"].as_array().unwrap();
+            moves.push((has_moved, holds.iter().any(|hold| hold["kind"] == "volume")));
+        }
         let ended = recorded["seen"].as_array().unwrap();
         for (what, said, seen) in [
             ("first", &report["nodes"][0]["canBeDrained"], ended.first()),
@@ -118,6 +122,11 @@ fn no_answer_contradicts_kubectl_drain() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+    assert_eq!(
+        moves,
+        [(true, false), (false, true)],
+        "moved, and held by a volume"
+    );
     let count = |answer| answers.iter().filter(|it| **it == answer).count();
     assert!(
         count(Some(true)) > 15 && count(Some(false)) > 15 && count(None) < 15,

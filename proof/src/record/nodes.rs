@@ -26,6 +26,24 @@ enum Layout {
     Crowded,
     CrowdedBesideFullNodes,
     CrowdedBesideTaints,
+    /// A fourth member finds no node.
+    PendingMember,
+    /// No controller removes the finalizer of the first pod.
+    Finalizer,
+    /// The first pod has the annotations for autoscalers.
+    Annotated,
+    /// The budget also selects a pod whose controller has no `scale`.
+    OwnerWithoutScale,
+    /// A fourth node is empty.
+    SpareNode,
+    /// The same, but each member has a volume on its own node.
+    LocalVolumes,
+}
+
+impl Layout {
+    fn has_spare_node(self) -> bool {
+        matches!(self, Self::SpareNode | Self::LocalVolumes)
+    }
 }
 
 /// Returns the clusters: a layout, and the limits of the budgets.
@@ -52,6 +70,12 @@ fn clusters() -> Vec<(Layout, Value)> {
         Layout::TaintedFirst,
         Layout::CrowdedBesideFullNodes,
         Layout::CrowdedBesideTaints,
+        Layout::PendingMember,
+        Layout::Finalizer,
+        Layout::Annotated,
+        Layout::OwnerWithoutScale,
+        Layout::SpareNode,
+        Layout::LocalVolumes,
     ];
     let main = main
         .into_iter()
@@ -79,10 +103,12 @@ pub async fn record(only: Option<&str>) -> Result<()> {
             };
             cluster.build(layout, &budgets).await?;
             let objects = cluster.objects().await?;
-            anyhow::Ok(
-                json!({ "from": from, "objects": objects, "seen": cluster.drain().await? })
-                    .to_string(),
-            )
+            let mut line = json!({ "from": from, "objects": objects });
+            if layout.has_spare_node() {
+                line["moved"] = cluster.moves_first_pod().await?.into();
+            }
+            line["seen"] = cluster.drain().await?.into();
+            anyhow::Ok(line.to_string())
         });
         let mut lines: Vec<String> = lines.buffered(8).try_collect().await?;
         println!("{NAME}: {}", lines.len());
@@ -148,34 +174,22 @@ impl Cluster<'_> {
             set["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =
                 json!([{ "topologyKey": "kubernetes.io/hostname", "labelSelector": selector }]);
         }
+        if layout == Layout::LocalVolumes {
+            set["spec"]["volumeClaimTemplates"] = self.local_volumes().await?;
+        }
         api.create(&set).await?;
         self.kubectl("rollout status statefulset/zk --timeout=3m")
             .await?;
         self.kubectl(&format!("uncordon --selector=cluster={name}"))
             .await?;
+        if layout.has_spare_node() {
+            api.create(&node(&format!("{name}-3"), &own)).await?;
+        }
         let mut single = object("v1", "Pod", "single", pod.clone());
         single["spec"]["nodeName"] = format!("{name}-0").into();
-        match layout {
-            Layout::UnreadyFirst => self.make_unready(0).await?,
-            Layout::UnreadyLast => self.make_unready(2).await?,
-            Layout::BarePod => drop(api.create(&single).await?),
-            Layout::DaemonAndStaticPods => {
-                single["metadata"]["annotations"]["kubernetes.io/config.mirror"] = "a".into();
-                api.create(&single).await?;
-                api.create(&workload("DaemonSet", "agent")).await?;
-                self.kubectl("rollout status daemonset/agent --timeout=3m")
-                    .await?;
-            }
-            Layout::TaintedFirst => drop(
-                self.kubectl(&format!("taint nodes {name}-0 a:NoSchedule"))
-                    .await?,
-            ),
-            Layout::CrowdedBesideTaints => {
-                self.kubectl(&format!("taint nodes {name}-1 {name}-2 a:NoSchedule"))
-                    .await?;
-            }
-            Layout::Apart | Layout::Crowded | Layout::CrowdedBesideFullNodes => {}
-        }
+        self.disturb(layout, single, &workload("DaemonSet", "agent"))
+            .await?;
+
         // The controller of budgets must see the last change of a pod.
         sleep(Duration::from_secs(2)).await;
         for (number, limit) in budgets.as_array().into_iter().flatten().enumerate() {
@@ -188,18 +202,112 @@ impl Cluster<'_> {
             budget["spec"]["selector"] = selector.clone();
             api.create(&budget).await?;
         }
-        self.kubectl("wait pdb --all --for=jsonpath={.status.observedGeneration}=1 --timeout=3m")
+        // A budget that cannot be computed gets this condition, too, but no observedGeneration.
+        self.kubectl("wait pdb --all --for=jsonpath={.status.conditions[*].type}=DisruptionAllowed --timeout=3m")
             .await
             .map(drop)
     }
 
-    async fn make_unready(&self, node: u8) -> Result<()> {
-        let pod = self
-            .kubectl(&format!(
-                "get pods --output=name --field-selector=spec.nodeName={}-{node}",
-                self.name
-            ))
+    /// Changes the running cluster as the layout says. `single` is a pod for the first node.
+    async fn disturb(&self, layout: Layout, mut single: Value, daemons: &Value) -> Result<()> {
+        let Self { api, name, .. } = self;
+        let patch_first = async |metadata: Value| {
+            let (pod, patch) = (self.pod_on(0).await?, json!({ "metadata": metadata }));
+            self.kubectl(&format!("patch {pod} --patch={patch}")).await
+        };
+        match layout {
+            Layout::UnreadyFirst => self.make_unready(0).await?,
+            Layout::UnreadyLast => self.make_unready(2).await?,
+            Layout::BarePod => drop(api.create(&single).await?),
+            Layout::DaemonAndStaticPods => {
+                single["metadata"]["annotations"]["kubernetes.io/config.mirror"] = "a".into();
+                api.create(&single).await?;
+                api.create(daemons).await?;
+                self.kubectl("rollout status daemonset/agent --timeout=3m")
+                    .await?;
+            }
+            Layout::TaintedFirst => drop(
+                self.kubectl(&format!("taint nodes {name}-0 a:NoSchedule"))
+                    .await?,
+            ),
+            Layout::CrowdedBesideTaints => {
+                self.kubectl(&format!("taint nodes {name}-1 {name}-2 a:NoSchedule"))
+                    .await?;
+            }
+            Layout::PendingMember => drop(self.kubectl("scale statefulset/zk --replicas=4").await?),
+            Layout::Finalizer => {
+                drop(patch_first(json!({ "finalizers": ["example.com/keep"] })).await?)
+            }
+            Layout::Annotated => {
+                let annotations = json!({
+                    "karpenter.sh/do-not-disrupt": "true",
+                    "cluster-autoscaler.kubernetes.io/safe-to-evict": "false",
+                });
+                patch_first(json!({ "annotations": annotations })).await?;
+            }
+            Layout::OwnerWithoutScale => {
+                single["metadata"]["labels"]["app"] = "zk".into();
+                single["metadata"]["ownerReferences"] = json!([
+                    { "apiVersion": "example.com/v1", "kind": "Worker", "name": "worker", "uid": name, "controller": true },
+                ]);
+                api.create(&single).await?;
+            }
+            Layout::Apart
+            | Layout::Crowded
+            | Layout::CrowdedBesideFullNodes
+            | Layout::SpareNode
+            | Layout::LocalVolumes => {}
+        }
+        Ok(())
+    }
+
+    /// Creates a volume on each node for one member, and returns the templates of their claims.
+    async fn local_volumes(&self) -> Result<Value> {
+        let name = &self.name;
+        let size = json!({ "storage": "1Gi" });
+        for number in 0..3 {
+            let node = format!("{name}-{number}");
+            let term = json!({ "matchExpressions": [{ "key": "kubernetes.io/hostname", "operator": "In", "values": [node] }] });
+            let volume = json!({
+                "apiVersion": "v1", "kind": "PersistentVolume", "metadata": { "name": node, "labels": { "cluster": name } },
+                "spec": {
+                    "capacity": size, "accessModes": ["ReadWriteOnce"], "storageClassName": "", "local": { "path": "/data" },
+                    "claimRef": { "namespace": name, "name": format!("data-zk-{number}") },
+                    "nodeAffinity": { "required": { "nodeSelectorTerms": [term] } },
+                },
+            });
+            self.api.create(&volume).await?;
+        }
+        let claim = json!({ "accessModes": ["ReadWriteOnce"], "storageClassName": "", "resources": { "requests": size } });
+        Ok(json!([{ "metadata": { "name": "data" }, "spec": claim }]))
+    }
+
+    /// Drains the first node, and returns whether its pod then runs on another one. Afterwards, all members are ready again.
+    async fn moves_first_pod(&self) -> Result<bool> {
+        let (node, pod) = (format!("{}-0", self.name), self.pod_on(0).await?);
+        self.kubectl(&format!("drain {node} --timeout=3m")).await?;
+        self.kubectl(&format!("wait {pod} --for=create --timeout=3m"))
             .await?;
+        let ready = format!("wait {pod} --for=condition=Ready");
+        let has_moved = self
+            .kubectl(&format!("{ready} --timeout=30s"))
+            .await
+            .is_ok();
+        self.kubectl(&format!("uncordon {node}")).await?;
+        self.kubectl(&format!("{ready} --timeout=3m")).await?;
+        Ok(has_moved)
+    }
+
+    async fn pod_on(&self, node: u8) -> Result<String> {
+        let selector = format!("spec.nodeName={}-{node}", self.name);
+        self.kubectl(&format!(
+            "get pods --output=name --field-selector={selector}"
+        ))
+        .await
+    }
+
+    async fn make_unready(&self, node: u8) -> Result<()> {
+        let pod = self.pod_on(node).await?;
         let status =
             json!({ "status": { "conditions": [{ "type": "Ready", "status": "False" }] } });
         self.kubectl(&format!(
@@ -212,7 +320,7 @@ impl Cluster<'_> {
     async fn objects(&self) -> Result<Value> {
         let list = self
             .kubectl(&format!(
-                "get nodes,pods,pdb,sts,ds --selector=cluster={} --output=json",
+                "get nodes,pods,pdb,sts,ds,pv --selector=cluster={} --output=json",
                 self.name
             ))
             .await?;
@@ -230,9 +338,14 @@ impl Cluster<'_> {
                 ))
                 .await;
             let is_held = |error: &Error| {
-                ["disruption budget", "PodDisruptionBudget", "--force"]
-                    .iter()
-                    .any(|it| error.to_string().contains(it))
+                [
+                    "disruption budget",
+                    "PodDisruptionBudget",
+                    "--force",
+                    "to terminate",
+                ]
+                .iter()
+                .any(|it| error.to_string().contains(it))
             };
             match result {
                 Err(error) if !is_held(&error) => bail!(error),
