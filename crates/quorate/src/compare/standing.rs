@@ -1,10 +1,15 @@
 //! Compares some objects before and after a change: their findings, the rows of their systems, and the room that these need.
 
+use std::sync::Arc;
+
 use anti_affinity::capacity::{self, Topology};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use operators::codes::BLOCKS_DRAINS;
 use policy::{Fact, Level, ObjectRef};
 use workload::Node;
+use workload::by_label::ByLabel;
+use workload::member::Members;
+use workload::selector::Selector;
 
 use crate::deployment::applied::Applied;
 use crate::model::diagnostic::{Diagnostic, identity};
@@ -20,6 +25,8 @@ pub(crate) struct Standing {
     needs: Vec<Needs>,
     /// For each system, the tool for clusters with one node that its path names.
     local_clusters: Vec<Option<&'static str>>,
+    /// The budgets that select a single pod.
+    single_budgets: HashSet<ObjectRef>,
     /// By identity, the number of findings and their highest level.
     findings: HashMap<String, (usize, Level)>,
 }
@@ -47,7 +54,7 @@ pub(crate) enum HarmKind {
     OwnersDecision,
     /// The change needs several nodes, and the cluster probably has one.
     SmallCluster,
-    /// A new finding that has a fix of its own.
+    /// A new finding that has a fix of its own, or an old one with a higher level.
     FollowUp,
 }
 
@@ -73,6 +80,7 @@ impl Standing {
                 .map(|system| needs(system, applied))
                 .collect(),
             local_clusters: systems.iter().map(local_cluster).collect(),
+            single_budgets: single_budgets(applied),
             findings,
             report,
         }
@@ -140,7 +148,7 @@ impl Standing {
                 .and_then(|systems| systems.first());
             let own = [finding.object.clone(), finding.judged().clone()];
             harms.push(Harm {
-                kind: if finding.fixable() {
+                kind: if finding.fixable() || known.is_some() {
                     HarmKind::FollowUp
                 } else {
                     HarmKind::NewFinding
@@ -154,6 +162,19 @@ impl Standing {
                     .collect(),
             });
         }
+
+        // Workloads without state are no systems, so they have no rows.
+        let unprotected = self.report.diagnostics.iter().filter(|finding| {
+            finding.code == BLOCKS_DRAINS
+                && after.single_budgets.contains(&finding.object)
+                && self.is_removed(finding, after)
+        });
+        harms.extend(unprotected.map(|finding| Harm {
+            kind: HarmKind::OwnersDecision,
+            reason: "the change lets drains stop the only pod, so it is your decision".to_owned(),
+            remedy: String::new(),
+            objects: vec![finding.object.clone()],
+        }));
 
         harms.sort_by_key(|harm| harm.kind);
         harms
@@ -237,6 +258,29 @@ impl Standing {
 
 fn objects(system: &System) -> impl Iterator<Item = ObjectRef> {
     system.objects.iter().map(|part| part.object.clone())
+}
+
+/// Returns the budgets that select a single pod of a Deployment or a StatefulSet.
+fn single_budgets(applied: &Applied) -> HashSet<ObjectRef> {
+    let of_kinds = |kinds: &'static [&str]| {
+        let all = applied.identities.iter().zip(applied.cluster.objects());
+        all.filter(move |(object, _)| kinds.contains(&object.kind.as_str()))
+    };
+    let workloads = of_kinds(&["Deployment", "StatefulSet"])
+        .filter_map(|(_, value)| Members::read(&Node::root(value)).ok());
+    let workloads = ByLabel::new(workloads.map(Arc::new).collect(), |members: &Members| {
+        &members.labels
+    });
+
+    let single = of_kinds(&["PodDisruptionBudget"]).filter_map(|(budget, value)| {
+        let selector = Selector::read(&Node::root(value).dig("spec.selector").ok()?).ok()?;
+        let pods = workloads
+            .candidates(&selector)
+            .into_iter()
+            .map(|members| members.count(&selector).0);
+        (pods.sum::<i64>() == 1).then(|| budget.clone())
+    });
+    single.collect()
 }
 
 /// Returns the most nodes and zones that one workload of a system needs. It misses rules that keep several workloads apart.

@@ -33,9 +33,12 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
         }
 
         if args.diff {
-            left.extend(needs_lines(&fixes));
             write_lines(&mut io::stderr(), &left)?;
             return print(|out| {
+                // `patch` and `git apply` skip the text before a diff.
+                needs_lines(&fixes)
+                    .iter()
+                    .try_for_each(|line| writeln!(out, "{line}"))?;
                 fixes.files.iter().try_for_each(|file| {
                     let diff = TextDiff::from_lines(&file.old, &file.new);
                     write!(out, "{}", diff.unified_diff().header(file.name, file.name))

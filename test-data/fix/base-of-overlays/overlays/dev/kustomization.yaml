@@ -1,0 +1,4 @@
+resources: [../../base]
+namePrefix: dev-
+labels:
+- { pairs: { stage: dev }, includeSelectors: true }

@@ -1,0 +1,4 @@
+resources: [../../base]
+namePrefix: prod-
+labels:
+- { pairs: { stage: prod }, includeSelectors: true }

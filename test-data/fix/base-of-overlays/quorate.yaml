@@ -1,0 +1,5 @@
+# The changes are right for both overlays, without their names and labels.
+# says: fixed no-anti-affinity (needs 3 nodes)
+# says: fixed missing-budget
+# changes: base/store.yaml
+scope: stateful
