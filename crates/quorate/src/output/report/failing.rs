@@ -14,8 +14,8 @@ use crate::model::effect::Effect;
 use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
 use crate::model::system::System;
-use crate::output::report::map;
 use crate::output::report::text::{groups, listed, safe};
+use crate::output::report::title::{event, title};
 
 /// The most lines of the list, so that it fits on a screen together with the counts.
 const LINES: usize = 12;
@@ -65,7 +65,7 @@ impl Failure<'_> {
     }
 
     fn words(&self) -> String {
-        let events: Vec<&str> = self.disruptions.iter().copied().map(map::event).collect();
+        let events: Vec<&str> = self.disruptions.iter().copied().map(event).collect();
         let when = if self.is_certain() {
             "at any time".to_owned()
         } else {
@@ -159,7 +159,7 @@ pub(super) fn write(
         let system = alike[0].system;
         let kind = system
             .system
-            .map(|_| map::title(system).kind + " ")
+            .map(|_| title(system).kind + " ")
             .unwrap_or_default();
         let environments = alike
             .iter()

@@ -14,9 +14,9 @@ use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
 use crate::model::system::System;
 use crate::output::report::failing::SystemIndex;
-use crate::output::report::map;
 use crate::output::report::styles::Styles;
 use crate::output::report::text::{groups, listed, object_of, place, safe, safe_lines};
+use crate::output::report::title::{event, title};
 
 /// The most environments or places that a line names for one finding.
 const REPEATS: usize = 5;
@@ -136,7 +136,7 @@ fn write_system(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let (at, error) = (styles.place, styles.of(Level::Error));
-    writeln!(out, "{at}{}{at:#}", map::title(system).line())?;
+    writeln!(out, "{at}{}{at:#}", title(system).line())?;
     let errors: Vec<_> = findings
         .iter()
         .filter(|finding| finding.level == Level::Error)
@@ -150,7 +150,7 @@ fn write_system(
     let events = DISRUPTIONS
         .into_iter()
         .filter(|event| errors.iter().any(|error| fails_in(error, *event)));
-    let events: Vec<&str> = events.map(map::event).collect();
+    let events: Vec<&str> = events.map(event).collect();
     if events.is_empty() {
         Ok(())
     } else {

@@ -6,8 +6,9 @@ use crate::model::diagnostic::OWN;
 use crate::model::report::Report;
 use crate::model::survival::{DISRUPTIONS, Survival};
 use crate::model::system::System;
-use crate::output::report::map::{RowChange, changes, conditions, event, title};
+use crate::output::report::map::{RowChange, changes, conditions};
 use crate::output::report::text::safe;
+use crate::output::report::title::{event, title};
 
 /// Writes a table with a row for each system, and a column for each disruption.
 ///

@@ -21,5 +21,6 @@ mod systems;
 
 mod styles;
 mod text;
+mod title;
 
 pub use text::safe;

@@ -16,11 +16,11 @@ use crate::model::effect::Outcome;
 use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
 use crate::model::system::System;
-use crate::output::report::map::event;
 use crate::output::report::page::finding::FindingView;
 use crate::output::report::page::place::PlaceView;
 use crate::output::report::page::system::{SystemView, concerns};
 use crate::output::report::text::safe;
+use crate::output::report::title::event;
 
 const STYLE: &str = include_str!("page.css");
 /// The most failing systems that the summary names. The overview has all.

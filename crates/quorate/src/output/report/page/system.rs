@@ -11,10 +11,11 @@ use crate::model::evidence::Evidence;
 use crate::model::report::Report;
 use crate::model::survival::Survival;
 use crate::model::system::System;
-use crate::output::report::map::{Title, conditions, event, fact, fixes, title};
+use crate::output::report::map::{conditions, fact, fixes};
 use crate::output::report::page::finding::FindingView;
 use crate::output::report::page::place::PlaceView;
 use crate::output::report::text::{safe, sentence};
+use crate::output::report::title::{Title, event, title};
 
 /// The most members in the picture of a system.
 const PICTURED: i64 = 12;
