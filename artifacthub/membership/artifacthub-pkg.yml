@@ -179,6 +179,8 @@ changes:
   description: The errors of `membership`, `persistent-data` and `probes` that only warned because they were new now deny.
 - kind: added
   description: "`membership`, `persistent-data`, `probes` and `resource-limits` report settings that cost a vote, a restart or data, such as a recovery switch that is left on."
+- kind: fixed
+  description: "`membership` no longer reports `changing-address` for an etcd with a list of members."
 - description: "`membership` reports members that cannot find each other, that have a wrong name or address, or that nothing starts again. It also reports controllers that elect no leader."
 prerelease: true
 maintainers:
@@ -379,4 +381,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:d853a42f98b270798703fcec57027a4b1854c599c35f76266c1327a70128991d
+digest: sha256:5c80d0ac1af26bd53d4c2a1b48d915aecc4b5269fe94331404cd611d22e69fcd

@@ -359,7 +359,7 @@ fn a_drain_costs_the_data_of_a_database_in_a_deployment() {
     assert_eq!(costs(claim), []);
 }
 
-/// Returns a pod of a ReplicaSet on n1 with these fields, beside a budget for other pods.
+/// Returns a pod of a `ReplicaSet` on n1 with these fields, beside a budget for other pods.
 fn web(fields: &Value) -> [Value; 2] {
     let mut web = pod("web-0", "n1", "ReplicaSet", true);
     for (part, fields) in fields.as_object().unwrap() {
@@ -563,16 +563,20 @@ fn the_report_says_only_what_kubectl_could_read() {
         );
     };
 
-    assert_says(with_kubectl(&items, "", &[]), &["n1 yes", "drained fails"]);
+    assert_says(with_kubectl(&items, "", &[]), &["n1 yes", "missing-budget"]);
     assert_says(
         with_kubectl(&items, "", &["--namespace", "a"]),
         &["n1 not known", "not read: pods of other namespaces"],
     );
+    let without_budgets = with_kubectl(&items, &forbid("poddisruptionbudgets.policy"), &[]);
+    assert!(
+        !without_budgets.contains("missing-budget"),
+        "{without_budgets}"
+    );
     assert_says(
-        with_kubectl(&items, &forbid("poddisruptionbudgets.policy"), &[]),
+        without_budgets,
         &[
             "n1 not known",
-            "drained not known",
             "poddisruptionbudgets.policy: Error from server (Forbidden)",
         ],
     );

@@ -20,7 +20,7 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
         all.systems.extend(report.systems);
         all.notes.extend(report.notes);
         all.problems.extend(report.problems);
-        for diagnostic in report.diagnostics {
+        for mut diagnostic in report.diagnostics {
             // All StatefulSets of an ensemble have its findings.
             let object = Some((
                 diagnostic.object.clone(),
@@ -37,7 +37,12 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
                 ..
             } = &diagnostic;
             let fact = (policy, code.clone(), subject.clone(), path.clone(), object);
-            match known.get(&fact).map(|at| &mut all.diagnostics[*at]) {
+            let mut other = known.get(&fact).map(|at| &mut all.diagnostics[*at]);
+            if let Some(other) = &mut other {
+                other.created_sets.append(&mut diagnostic.created_sets);
+                diagnostic.created_sets.clone_from(&other.created_sets);
+            }
+            match other {
                 Some(other) if other.policy != diagnostic.policy => {
                     other.also_by.push(diagnostic.policy);
                 }

@@ -34,6 +34,8 @@ pub struct Diagnostic {
     /// The object that the rule judged, if the fault is in another one. For example, a rule judges
     /// a StatefulSet and finds a fault in its Service.
     pub(crate) judged: Option<ObjectRef>,
+    /// The names of the StatefulSets that have the finding, if an operator creates them. One custom resource can stand for several systems.
+    pub(crate) created_sets: Vec<String>,
     /// The part of the object that it is about, such as the name of a container; empty for the object as a whole.
     pub subject: String,
     /// The name of the container that it is about.
@@ -156,6 +158,7 @@ impl Diagnostic {
             others: Vec::new(),
             suppressed_in: Vec::new(),
             judged: None,
+            created_sets: Vec::new(),
             subject: String::new(),
             container: None,
             measure: 0,

@@ -37,6 +37,10 @@ pub(crate) fn is_part(path: &Path) -> bool {
 
 /// The settings of a release besides its values.
 #[derive(Clone, Default)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is an independent switch of a deployer"
+)]
 pub(crate) struct HelmOptions {
     /// The version of Kubernetes, if the deployer names one.
     pub(crate) kube_version: Option<String>,

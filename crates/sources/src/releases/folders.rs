@@ -135,7 +135,7 @@ impl<'a> Folders<'a> {
                 .map(|folder| self.job(folder, repository));
             (
                 Arc::clone(object),
-                jobs.flat_map(|job| Vec::from_iter(job.parts.inputs()))
+                jobs.flat_map(|job| job.parts.inputs().collect::<Vec<_>>())
                     .collect(),
             )
         });

@@ -142,7 +142,7 @@ fn files(
         for key in texts(reference, "/keys") {
             match secret.and_then(|(holder, secret)| Some((holder, entry(secret, key)?))) {
                 Some((holder, (pointer, content))) => {
-                    values.push(Values::text(holder, &pointer, &content)?)
+                    values.push(Values::text(holder, &pointer, &content)?);
                 }
                 None => notes.push(format!(
                     "judged without the values of the Secret {name}, which cannot be read here"

@@ -6,7 +6,7 @@ use std::thread;
 use std::time::Duration;
 
 /// The time between two lines in a log, such as that of a CI.
-const LOG_PAUSE: Duration = Duration::from_secs(60);
+const LOG_PAUSE: Duration = Duration::from_mins(1);
 
 /// Does the work. If it takes more than a second, a terminal shows the text until the end. A log gets a line each minute.
 pub(crate) fn show<T>(text: &(dyn Fn() -> String + Sync), work: impl FnOnce() -> T) -> T {

@@ -48,7 +48,17 @@ impl<'a> SystemIndex<'a> {
                 .and_then(|judged| self.0.get(&(judged, &**variant)));
             judged.or_else(|| self.0.get(&(object, &**variant)))
         });
-        found.flatten().copied().collect()
+        let mut systems: Vec<&System> = found.flatten().copied().collect();
+
+        // Of the shards of a custom resource, the report keeps only one, so no system may have these sets.
+        let has_set = |system: &&System| {
+            let mut names = system.sets.iter().filter_map(|set| set.name.as_ref());
+            names.any(|name| finding.created_sets.contains(name))
+        };
+        if systems.iter().any(has_set) {
+            systems.retain(has_set);
+        }
+        systems
     }
 }
 

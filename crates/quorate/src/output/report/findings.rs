@@ -42,11 +42,13 @@ pub(super) fn write(
             None,
             system.place.start(),
             system.objects[0].object.spoken(),
+            system.system,
         ),
         None => (
             Some(finding.place.input),
             (Arc::clone(&finding.place.file), None),
             finding.object.spoken(),
+            None,
         ),
     };
     let (practice, faults): (Vec<_>, Vec<_>) = report

@@ -104,8 +104,20 @@ fn write_notes(
         .systems
         .iter()
         .filter(|system| system.status == Status::NotJudged);
-    let places: HashSet<_> = not_judged.map(|system| system.place.start()).collect();
-    let is_repeated = |note: &Note| places.contains(&note.place.start());
+    let places: HashSet<_> = not_judged
+        .clone()
+        .map(|system| system.place.start())
+        .collect();
+    let parts = not_judged.filter_map(|system| system.objects.first());
+    let objects: HashSet<_> = parts.map(|part| (part.place.input, &part.object)).collect();
+    let is_repeated = |note: &Note| {
+        let object = note
+            .object
+            .as_ref()
+            .map(|object| (note.place.input, object));
+        places.contains(&note.place.start())
+            || object.is_some_and(|object| objects.contains(&object))
+    };
 
     let notes = report
         .notes

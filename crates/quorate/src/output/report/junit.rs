@@ -85,5 +85,5 @@ fn name(diagnostic: &Diagnostic) -> String {
     } else {
         format!("{name} ({})", parts.join(", "))
     };
-    safe(&name).to_string()
+    safe(&name)
 }

@@ -119,26 +119,25 @@ fn add_source(mut source: Source<'_>, rank: Rank, deployed: &mut Deployed) -> Re
     let Application {
         object, repository, ..
     } = source.application;
-    let chart = match packed_chart(&source.value)? {
-        Some(chart) => Chart::Named(chart),
-        None => {
-            let folder = folder(&source)?;
-            override_by_files(&mut source, &folder);
-            let has_other_tool = ["kustomize", "directory"]
-                .iter()
-                .any(|key| is_set(&source.value[key]));
-            let has_chart = folder.join(template::FILE).is_file();
-            if !has_chart
-                || has_other_tool
-                || is_kustomization(&folder) && source.value["helm"].is_null()
-            {
-                check(&source)?;
-                return add_folder(&source, folder, rank, deployed);
-            }
-            deployed.charts.push(folder.clone());
-            let shown = repository.shown(object, &folder);
-            Chart::Folder(folder, shown)
+    let chart = if let Some(chart) = packed_chart(&source.value)? {
+        Chart::Named(chart)
+    } else {
+        let folder = folder(&source)?;
+        override_by_files(&mut source, &folder);
+        let has_other_tool = ["kustomize", "directory"]
+            .iter()
+            .any(|key| is_set(&source.value[key]));
+        let has_chart = folder.join(template::FILE).is_file();
+        if !has_chart
+            || has_other_tool
+            || is_kustomization(&folder) && source.value["helm"].is_null()
+        {
+            check(&source)?;
+            return add_folder(&source, folder, rank, deployed);
         }
+        deployed.charts.push(folder.clone());
+        let shown = repository.shown(object, &folder);
+        Chart::Folder(folder, shown)
     };
 
     check(&source)?;

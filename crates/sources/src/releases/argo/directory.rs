@@ -47,7 +47,7 @@ impl Directory {
 
     /// Returns what happens to a file. `path` is relative to the folder of the application.
     pub(crate) fn choice(&self, path: &Path) -> Choice {
-        let names = Vec::from_iter(path.iter().map(|name| name.to_string_lossy()));
+        let names: Vec<_> = path.iter().map(|name| name.to_string_lossy()).collect();
         let matches = |pattern: &String| glob::matches(pattern, &names.join("/"));
 
         if names.len() > 1 && !self.is_recursive {

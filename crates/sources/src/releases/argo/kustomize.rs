@@ -122,7 +122,7 @@ fn image(argument: &str) -> Value {
 
 /// Checks that Argo CD may read the files of the kustomization in a folder.
 ///
-/// By default, it may read no file outside of each kustomization's own folder. Without its ConfigMap, that is taken to be allowed.
+/// By default, it may read no file outside of each kustomization's own folder. Without its `ConfigMap`, that is taken to be allowed.
 pub(super) fn check_load_restrictions(
     application: Application<'_>,
     folder: &Path,

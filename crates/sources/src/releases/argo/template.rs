@@ -78,11 +78,12 @@ impl Parameters {
             let name = inside.trim();
             let is_name = name.starts_with(char::is_alphabetic) && !name.contains([' ', '$', '(']);
             filled += before;
-            filled += &match self.values.get(name) {
+            let text = match self.values.get(name) {
                 Some(value) => plain(value),
                 None if is_name && self.unknown_from.is_some() => placeholder::of(name),
                 None => format!("{{{{{inside}}}}}"),
             };
+            filled += &text;
         }
         filled + rest
     }
@@ -95,7 +96,7 @@ impl Parameters {
         }
 
         for Action { inside, .. } in texts.iter().flat_map(|text| actions(text).0) {
-            let code = Vec::from_iter(inside.split('`').step_by(2)).join(" ");
+            let code = inside.split('`').step_by(2).collect::<Vec<_>>().join(" ");
             let words = words(&code);
             let decides = words.iter().any(|word| DECIDING.contains(word));
             for start in 0..words.len() {

@@ -218,7 +218,7 @@ fn values_from(
             );
             match found.and_then(|(found, value)| Some((found, value[data][key].as_str()?))) {
                 Some((found, text)) => {
-                    values.push(Values::text(found, &format!("/{data}/{key}"), text)?)
+                    values.push(Values::text(found, &format!("/{data}/{key}"), text)?);
                 }
                 None => notes.push(format!(
                     "judged without the values of the {kind} {name}, which cannot be read here"

@@ -43,7 +43,10 @@ impl<'a> Ignore<'a> {
 /// Returns whether the rules of a folder leave out a file. `None` if none matches it.
 fn decide(rules: &str, folder: &Path, file: &Path) -> Option<bool> {
     let names = file.strip_prefix(folder).ok()?.iter();
-    let path = Vec::from_iter(names.map(|name| name.to_string_lossy())).join("/");
+    let path = names
+        .map(|name| name.to_string_lossy())
+        .collect::<Vec<_>>()
+        .join("/");
 
     let rules = rules.lines().rev().map(str::trim_end);
     let mut rules = rules.filter(|rule| !rule.is_empty() && !rule.starts_with('#'));

@@ -19,7 +19,7 @@ struct Script<'a> {
     variables: Vec<&'a str>,
 }
 
-/// Returns a fault for each script of a StatefulSet or ConfigMap that uses a variable of the pod, which Flux does not know.
+/// Returns a fault for each script of a StatefulSet or `ConfigMap` that uses a variable of the pod, which Flux does not know.
 ///
 /// `is_set` says whether Flux has a value for a name. If the list `is_complete`, the fault of a StatefulSet is an error.
 /// This misses scripts in the values of a release.
@@ -95,7 +95,7 @@ fn commands(set: &Value) -> Vec<Script<'_>> {
     scripts
 }
 
-/// Returns the entries of a ConfigMap.
+/// Returns the entries of a `ConfigMap`.
 fn files(config_map: &Value) -> Vec<Script<'_>> {
     let entries = config_map["data"].as_object().into_iter().flatten();
     let scripts = entries.map(|(key, value)| Script {
