@@ -1,7 +1,7 @@
 //! The StatefulSets and PodDisruptionBudgets that operators create from their custom resources.
 //!
-//! Each kind of custom resource has a [`Model`]. [`create`] returns the parts of the objects that policies need, with the facts of the
-//! map that the model states; every other fact is unknown. `docs/operators.md` describes the models for users.
+//! Each kind of custom resource has a [`Model`]. [`create`] returns the parts of the objects that policies need.
+//! The model also states facts of the map, and every other fact is unknown. `docs/operators.md` describes the models for users.
 //!
 //! Some operators create pods without a StatefulSet. A StatefulSet with the same pods stands for them.
 
