@@ -18,6 +18,7 @@ const OTHER_DATA: &[&str] = &[
     "demo",
     "deployers",
     "ensembles",
+    "fix",
     "openapi",
     "recorded",
     "released",
