@@ -24,11 +24,13 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             manifest::parse("a", file.new.as_bytes()),
         );
         assert_eq!(before.problems.len(), after.problems.len(), "{}", file.new);
-        let added = file
+        // A finding that needs several objects has them in a `List`.
+        let added: usize = file
             .findings
             .iter()
-            .filter(|finding| finding.creates.is_some())
-            .count();
+            .filter_map(|finding| finding.creates.as_ref())
+            .map(|created| created["items"].as_array().map_or(1, Vec::len))
+            .sum();
         assert_eq!(
             before.documents.len() + added,
             after.documents.len(),
