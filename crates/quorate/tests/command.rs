@@ -51,7 +51,10 @@ fn quorate(folder: &Path, arguments: &[&str]) -> (i32, String) {
         stdout,
         stderr,
     } = command(folder, arguments).output().unwrap();
-    assert_eq!(String::from_utf8_lossy(&stderr), "", "{arguments:?}");
+    // On a slow machine, a large input gets a line of progress.
+    let errors = String::from_utf8_lossy(&stderr);
+    let is_progress = |line: &str| line.ends_with("files and folders read");
+    assert!(errors.lines().all(is_progress), "{arguments:?}: {errors}");
     (status.code().unwrap(), String::from_utf8(stdout).unwrap())
 }
 

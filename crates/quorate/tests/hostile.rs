@@ -34,7 +34,10 @@ fn check(folder: &Path, arguments: &[&str]) -> (i32, String) {
         .stdin(Stdio::null())
         .output()
         .unwrap();
-    assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+    // On a slow machine, a large input gets a line of progress.
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let is_progress = |line: &str| line.ends_with("files and folders read");
+    assert!(errors.lines().all(is_progress), "{errors}");
     (
         output.status.code().unwrap(),
         String::from_utf8(output.stdout).unwrap(),
