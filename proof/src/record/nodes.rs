@@ -236,7 +236,7 @@ impl Cluster<'_> {
             }
             Layout::PendingMember => drop(self.kubectl("scale statefulset/zk --replicas=4").await?),
             Layout::Finalizer => {
-                drop(patch_first(json!({ "finalizers": ["example.com/keep"] })).await?)
+                drop(patch_first(json!({ "finalizers": ["example.com/keep"] })).await?);
             }
             Layout::Annotated => {
                 let annotations = json!({
