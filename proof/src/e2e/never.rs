@@ -3,6 +3,7 @@
 //! The trials run with the chart's defaults, with all policies enforced, and with the mutating variants. Each trial
 //! also runs with a webhook that blocks everything. It must fail there, which shows that it can fail.
 
+use std::fmt::Display;
 use std::fs;
 
 use anyhow::{Result, bail};
@@ -930,6 +931,17 @@ async fn kustomize(stage: &Stage<'_>, namespace: String) -> Tried {
         .map(drop)
 }
 
+/// Returns the entry of a member in `ZOO_SERVERS` of the sound bundle.
+fn server(id: impl Display, ordinal: impl Display) -> String {
+    format!("server.{id}=zookeeper-{ordinal}.zookeeper:2888:3888;2181")
+}
+
+/// Scales the set of the sound bundle. `membership` denies a member that the list of servers lacks.
+fn set_members(set: &mut Value, replicas: Value, servers: &str) {
+    set["spec"]["replicas"] = replicas;
+    set["spec"]["template"]["spec"]["containers"][0]["env"][0]["value"] = servers.into();
+}
+
 async fn server_side(stage: &Stage<'_>, namespace: String) -> Tried {
     for order in sound()?.iter().take(2) {
         stage
@@ -940,7 +952,8 @@ async fn server_side(stage: &Stage<'_>, namespace: String) -> Tried {
             .iter_mut()
             .filter(|object| object["kind"] == "StatefulSet")
         {
-            object["spec"]["replicas"] = 5.into();
+            let servers: Vec<String> = (0..5).map(|ordinal| server(ordinal + 1, ordinal)).collect();
+            set_members(object, 5.into(), &servers.join(" "));
         }
         let line = "apply --server-side --force-conflicts --field-manager=another -f -";
         stage.feed(&namespace, line, &list(&changed)).await?;
@@ -984,7 +997,13 @@ async fn helm(stage: &Stage<'_>, namespace: String) -> Tried {
         )?;
         for (number, mut document) in hooks::documents(SOUND)?.into_iter().enumerate() {
             if document["kind"] == "StatefulSet" {
-                document["spec"]["replicas"] = "MEMBERS".into();
+                let each = server("{{ add1 . }}", "{{ . }}");
+                let servers = [
+                    "{{ range until (int .Values.members) }}",
+                    &each,
+                    " {{ end }}",
+                ];
+                set_members(&mut document, "MEMBERS".into(), &servers.concat());
             }
             let text = document
                 .to_string()
