@@ -151,8 +151,6 @@ INSTRUMENTS = -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 -Cl
 	-Cllvm-args=-sanitizer-coverage-pc-table -Ccodegen-units=1 --cfg fuzzing
 # Without a search, optimising would take longer than running.
 UNOPTIMISED = $(if $(filter 0,$(RUNS)),--config profile.release.opt-level=0 --config profile.release.debug=0)
-# The seconds after which one input counts as a hang. Code that is not optimised needs longer.
-HANG = $(if $(UNOPTIMISED),120,10)
 
 fuzz: ## give arbitrary input to what reads the input of strangers (needs a C++ compiler, and go for one target)
 	$(call say,building the fuzz targets: fuzz/)
@@ -164,7 +162,7 @@ fuzz: ## give arbitrary input to what reads the input of strangers (needs a C++ 
 		printf '\n== %s for %s seconds\n' "$$target" "$(SECONDS)"; \
 		mkdir -p "$(FUZZ)/corpus/$$target"; \
 		QUORATE_KUBECTL_READER="$(FUZZ)/reader" "$(FUZZ)/$$(rustc --print host-tuple)/release/$$target" \
-			-max_total_time=$(SECONDS) $(if $(RUNS),-runs=$(RUNS)) -timeout=$(HANG) -max_len=8192 -print_final_stats=1 -verbosity=0 \
+			-max_total_time=$(SECONDS) $(if $(RUNS),-runs=$(RUNS)) -timeout=10 -max_len=8192 -print_final_stats=1 -verbosity=0 \
 			-artifact_prefix="$(FUZZ)/$$target-" "$(FUZZ)/corpus/$$target" test-data/*/ || exit 1; \
 	done
 
