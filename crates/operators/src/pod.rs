@@ -156,7 +156,7 @@ impl Created {
     }
 }
 
-/// Returns the list in `value`, and creates it if there is none.
+/// Returns the list in `value`, and creates it if it is missing.
 pub(crate) fn list(value: &mut Value) -> &mut Vec<Value> {
     match value {
         Value::Array(items) => items,

@@ -75,7 +75,7 @@ impl<'a> Overlays<'a> {
         self.layers.contains_key(&Arc::as_ptr(object))
     }
 
-    /// Returns the change to the resource of an object or to its last patch, or the reason why there is none.
+    /// Returns the change to the resource of an object or to its last patch, or the reason why neither can be changed.
     pub(super) fn propose(
         &self,
         advised: &Change<'a>,

@@ -20,7 +20,7 @@ pub(crate) fn served() -> String {
 /// Returns the output of `helm template` with the API versions that the chart writes in a cluster.
 ///
 /// `helm template` tells a chart that removed versions such as `policy/v1beta1` are served, and no flag changes that.
-/// If the chart asks for such a version, its objects get the successor, or are left out if there is none.
+/// If the chart asks for such a version, its objects get the successor. Without a successor, they are left out.
 /// This misses other fields that depend on the answer, and questions in a packed dependency of a packed chart.
 pub(crate) fn as_in_cluster(output: Vec<u8>, chart: &Path) -> Vec<u8> {
     let text = String::from_utf8_lossy(&output);

@@ -142,7 +142,7 @@ fn missing(folder: &Path) -> Vec<Dependency> {
     all
 }
 
-/// Returns the file of a template, given by the path that Helm writes above its objects. That path has the aliases of dependencies.
+/// Returns the file of a template, given by the path that Helm writes above its objects. Helm names dependencies there by their aliases.
 pub(crate) fn template_file(folder: &Path, path: &str) -> PathBuf {
     let in_dependency = || {
         let (key, rest) = path.strip_prefix("charts/")?.split_once('/')?;

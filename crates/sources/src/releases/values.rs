@@ -240,7 +240,7 @@ impl Values {
     }
 }
 
-/// Returns the JSON Pointer and the text of an entry in a `ConfigMap` or `Secret`. `None` if there is none, or if it is encrypted.
+/// Returns the JSON Pointer and the text of an entry in a `ConfigMap` or `Secret`. `None` if the entry is missing or encrypted.
 pub(super) fn entry(object: &Value, key: &str) -> Option<(String, String)> {
     let mut fields = ["stringData", "data"].into_iter();
     let (field, content) = fields.find_map(|field| Some((field, object[field][key].as_str()?)))?;

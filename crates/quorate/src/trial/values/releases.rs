@@ -32,7 +32,7 @@ pub struct Trials {
 }
 
 impl Trials {
-    /// Returns a search that renders each release with findings at most so many more times. With 0, there is none.
+    /// Returns a search that renders each release with findings at most `most` more times. 0 turns the search off.
     pub fn new(most: usize) -> Self {
         Self {
             most,
