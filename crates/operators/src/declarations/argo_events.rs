@@ -6,6 +6,7 @@ use workload::edit::Edit;
 
 use super::prelude::*;
 
+#[rustfmt::skip]
 pub(super) const EVENT_BUS: Declaration = Declaration {
     operator: Operator {
         name: "Argo Events",
@@ -23,57 +24,37 @@ pub(super) const EVENT_BUS: Declaration = Declaration {
     parts: &[JETSTREAM, STREAMING],
 };
 
+#[rustfmt::skip]
 const JETSTREAM: Part = Part {
     at: "spec.jetstream",
-    only_if: &[Set("spec.jetstream"), Unset("spec.nats")],
+    only_if: &[Set("."), Unset("spec.nats")],
     name: "eventbus-{name}-js",
     runs: ("nats", &["--jetstream"]),
-    members: Members::new(&["spec.jetstream.replicas"], 3),
+    members: Members::new(&[".replicas"], 3),
     selector: &[
         ("controller", "eventbus-controller"),
         ("eventbus-name", "{name}"),
         ("owner-name", "{name}"),
     ],
     fields: &[
-        (LABELS, "spec.jetstream.metadata.labels"),
-        (AFFINITY, "spec.jetstream.affinity"),
-        (NODE_SELECTOR, "spec.jetstream.nodeSelector"),
+        (LABELS, ".metadata.labels"),
+        (AFFINITY, ".affinity"),
+        (NODE_SELECTOR, ".nodeSelector"),
     ],
     storage: &[
-        (
-            &[Set("spec.jetstream.persistence")],
-            Storage::Claim("spec.jetstream.persistence"),
-        ),
-        (
-            OTHERWISE,
-            Storage::Lost(
-                "spec.jetstream.persistence",
-                "set spec.jetstream.persistence.volumeSize",
-            ),
-        ),
+        (&[Set(".persistence")], Storage::Claim(".persistence")),
+        (OTHERWISE, Storage::Lost(".persistence", "set {at}.persistence.volumeSize")),
     ],
-    update: &[(ALWAYS, Update::Kubernetes(&[]))],
+    update: BY_KUBERNETES,
     shows: OPERATED,
     rules: &[
         (
-            &[
-                Mentions(
-                    "spec.jetstream.streamConfig",
-                    &["replicas: 1", "replicas: 2"],
-                ),
-                Several,
-            ],
+            &[Mentions(".streamConfig", &["replicas: 1", "replicas: 2"]), Several],
             Then::Unread(&[Tolerated]),
         ),
+        (&[Mentions(".settings", &["store_dir"])], Then::Unread(&[Data])),
         (
-            &[Mentions("spec.jetstream.settings", &["store_dir"])],
-            Then::Unread(&[Data]),
-        ),
-        (
-            &[Mentions(
-                "spec.jetstream.startArgs",
-                &["store_dir", "-sd", "cluster", "routes"],
-            )],
+            &[Mentions(".startArgs", &["store_dir", "-sd", "cluster", "routes"])],
             Then::Unread(COMMAND),
         ),
     ],
@@ -81,29 +62,12 @@ const JETSTREAM: Part = Part {
     ..PART
 };
 
+#[rustfmt::skip]
 const STREAMING: Part = Part {
     at: "spec.nats.native",
-    only_if: &[Set("spec.nats.native")],
+    only_if: &[Set(".")],
     name: "eventbus-{name}-stan",
-    members: Members::new(&["spec.nats.native.replicas"], 3).at_least(3),
-    fields: &[
-        (LABELS, "spec.nats.native.metadata.labels"),
-        (AFFINITY, "spec.nats.native.affinity"),
-        (NODE_SELECTOR, "spec.nats.native.nodeSelector"),
-    ],
-    storage: &[
-        (
-            &[Set("spec.nats.native.persistence")],
-            Storage::Claim("spec.nats.native.persistence"),
-        ),
-        (
-            OTHERWISE,
-            Storage::Lost(
-                "spec.nats.native.persistence",
-                "set spec.nats.native.persistence.volumeSize",
-            ),
-        ),
-    ],
+    members: Members::new(&[".replicas"], 3).at_least(3),
     rules: &[(
         ALWAYS,
         Then::ReadyTooEarly(&[], "use spec.jetstream, whose pods have a readiness probe"),

@@ -7,9 +7,13 @@ use serde_json::{Value, json};
 use super::prelude::*;
 
 const RAFT: &str = "spec.config.storage.raft";
+const HA_RAFT: &str = "spec.config.ha_storage.raft";
+const CONTAINER: &str = "spec.vaultContainerSpec";
+const TOPOLOGY_KEY: &str = "spec.podAntiAffinity";
 const CLAIMS: &str = "spec.volumeClaimTemplates";
 const MOUNTS: &str = "spec.volumeMounts";
 
+#[rustfmt::skip]
 pub(super) const VAULT: Declaration = Declaration {
     operator: Operator {
         name: "Bank-Vaults",
@@ -25,29 +29,17 @@ pub(super) const VAULT: Declaration = Declaration {
         storage: "**the container**, unless a claim is mounted or the storage is elsewhere",
     },
     parts: &[
-        Part {
-            only_if: &[Test(uses_raft)],
-            finish: |_, set| Ok(with_variable(set, "VAULT_RAFT_NODE_ID", "vault")),
-            ..SERVERS
-        },
-        Part {
-            only_if: &[Test(|place| Ok(!uses_raft(place)?))],
-            tolerance: &[(
-                ALWAYS,
-                Tolerance::Failover("a standby takes the lock in the storage"),
-            )],
-            finish: |_, set| {
-                Ok(with_variable(
-                    set,
-                    "VAULT_LOCAL_CONFIG",
-                    "storage \"other\" {}",
-                ))
-            },
-            ..SERVERS
-        },
+        Part { only_if: &[Test(uses_raft)], ..SERVERS },
+        Part { only_if: &[Unset(RAFT), Unset(HA_RAFT)], tolerance: STANDBYS, ..SERVERS },
     ],
 };
 
+const STANDBYS: Cases<Tolerance> = &[(
+    ALWAYS,
+    Tolerance::Failover("a standby takes the lock in the storage"),
+)];
+
+#[rustfmt::skip]
 const SERVERS: Part = Part {
     runs: ("hashicorp/vault", &[]),
     members: Members::new(&["spec.size"], 1),
@@ -58,11 +50,8 @@ const SERVERS: Part = Part {
         (NODE_SELECTOR, "spec.nodeSelector"),
     ],
     apart: &[(
-        &[
-            Unset("spec.affinity"),
-            Test(|place| Ok(!place.resource.text_at("spec.podAntiAffinity")?.is_empty())),
-        ],
-        Apart::RequiredOver("spec.podAntiAffinity"),
+        &[Unset("spec.affinity"), IsNot(TOPOLOGY_KEY, &[""])],
+        Apart::RequiredOver(TOPOLOGY_KEY),
     )],
     storage: &[
         (
@@ -73,18 +62,9 @@ const SERVERS: Part = Part {
             &[Unset(RAFT), Unset("spec.config.storage.file")],
             Storage::NotNeeded("the data is in a storage outside the pods"),
         ),
-        (
-            &[Test(|place| is_mounted_from(place, CLAIMS))],
-            Storage::Claim(CLAIMS),
-        ),
-        (
-            &[Test(|place| is_mounted_from(place, "spec.volumes"))],
-            Storage::Unknown("spec.volumes"),
-        ),
-        (
-            &[Mentions("spec.vaultContainerSpec", &["volumeMounts"])],
-            Storage::Unknown("spec.vaultContainerSpec"),
-        ),
+        (&[Test(|place| is_mounted_from(place, CLAIMS))], Storage::Claim(CLAIMS)),
+        (&[Test(|place| is_mounted_from(place, "spec.volumes"))], Storage::Unknown("spec.volumes")),
+        (&[Mentions(CONTAINER, &["volumeMounts"])], Storage::Unknown(CONTAINER)),
         (
             &[Mentions("spec.vaultPodSpec", &["volumeMounts"])],
             Storage::Unknown("spec.vaultPodSpec"),
@@ -101,21 +81,14 @@ const SERVERS: Part = Part {
             ),
         ),
     ],
-    update: &[(ALWAYS, Update::Kubernetes(&[]))],
+    update: BY_KUBERNETES,
     shows: OPERATED,
     rules: &[
         // `spec.affinity` replaces the two shorter fields.
+        (&[Unset("spec.affinity")], Then::Copy(&[(NODE_AFFINITY, "spec.nodeAffinity")])),
         (
-            &[Unset("spec.affinity")],
-            Then::Copy(&[(NODE_AFFINITY, "spec.nodeAffinity")]),
-        ),
-        (
-            &[Unset("spec.affinity"), Unset("spec.podAntiAffinity")],
-            Then::Advise(
-                &[NO_ANTI_AFFINITY],
-                "spec.podAntiAffinity",
-                "kubernetes.io/hostname",
-            ),
+            &[Unset("spec.affinity"), Unset(TOPOLOGY_KEY)],
+            Then::Advise(&[NO_ANTI_AFFINITY], TOPOLOGY_KEY, HOST),
         ),
         (
             &[Set("spec.vaultPodSpec")],
@@ -128,28 +101,20 @@ const SERVERS: Part = Part {
                 "use the storage raft, or set spec.size to 1",
             ),
         ),
-        (
-            &[Mentions(
-                "spec.vaultContainerSpec",
-                &["\"command\"", "\"args\""],
-            )],
-            Then::Unread(COMMAND),
-        ),
-        (
-            &[Mentions("spec.vaultContainerSpec", &["readinessProbe"])],
-            Then::Unread(PROBE),
-        ),
+        (&[Mentions(CONTAINER, &["\"command\"", "\"args\""])], Then::Unread(COMMAND)),
+        (&[Mentions(CONTAINER, &["readinessProbe"])], Then::Unread(PROBE)),
     ],
     unread: &[
         ("spec.vaultPodSpec.affinity", PLACEMENT),
         ("spec.raftLeaderAddress", &[Running, OneCluster, Tolerated]),
     ],
+    finish: add_variable,
     also_reads: &["spec.config", "spec.volumes"],
     ..PART
 };
 
 fn uses_raft(place: &Place<'_>) -> Result<bool, FieldError> {
-    Ok(place.dig(RAFT)?.is_present() || place.dig("spec.config.ha_storage.raft")?.is_present())
+    Ok(place.dig(RAFT)?.is_present() || place.dig(HA_RAFT)?.is_present())
 }
 
 /// Returns whether the storage has no lock by which the members choose the active one.
@@ -191,8 +156,12 @@ fn is_mounted_from(place: &Place<'_>, list: &'static str) -> Result<bool, FieldE
 }
 
 /// The catalogue tells the two kinds of Vault apart by their variables.
-fn with_variable(mut set: Created, name: &str, value: &str) -> Created {
-    set.object["spec"]["template"]["spec"]["containers"][0]["env"] =
-        json!([{ "name": name, "value": value }]);
-    set
+fn add_variable(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError> {
+    let variable = if uses_raft(place)? {
+        json!({ "name": "VAULT_RAFT_NODE_ID", "value": "vault" })
+    } else {
+        json!({ "name": "VAULT_LOCAL_CONFIG", "value": "storage \"other\" {}" })
+    };
+    set.object["spec"]["template"]["spec"]["containers"][0]["env"] = json!([variable]);
+    Ok(set)
 }

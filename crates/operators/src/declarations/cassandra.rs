@@ -1,5 +1,4 @@
-//! The Cassandra operator of `K8ssandra`, read from `pkg/reconciliation`. The `K8ssandra` operator creates its custom resources, in
-//! `pkg/cassandra/datacenter.go`.
+//! The Cassandra operator of `K8ssandra`, read from `pkg/reconciliation`.
 //!
 //! Each rack has a StatefulSet. One StatefulSet stands for all racks of a datacenter.
 
@@ -12,6 +11,18 @@ use super::prelude::*;
 use crate::advice::Advice;
 use crate::created::ZONE;
 
+const SHARES_NODES: &str = "spec.allowMultipleNodesPerWorker";
+const NO_BUDGET: &str = "metadata.annotations[cassandra.datastax.com/disable-pdb-creation]";
+const CONTAINERS: &str = "spec.podTemplateSpec.spec.containers";
+const TEMPLATE: Fields = &[
+    (AFFINITY, "spec.podTemplateSpec.spec.affinity"),
+    (
+        SPREAD,
+        "spec.podTemplateSpec.spec.topologySpreadConstraints",
+    ),
+];
+pub(super) const FOLDERS: &[&str] = &["data_file_directories", "commitlog_directory"];
+
 /// Also that of `ScyllaDB`.
 pub(super) const THREE_COPIES: Cases<Tolerance> = &[(
     ALWAYS,
@@ -21,17 +32,18 @@ pub(super) const THREE_COPIES: Cases<Tolerance> = &[(
     ),
 )];
 
-const SUMMARY: Summary = Summary {
+pub(super) const SUMMARY: Summary = Summary {
     members: "`spec.size`",
     budget: "one eviction at a time",
     apart: "required",
     storage: "a claim",
 };
-const ONE_AT_A_TIME: Budget = Budget {
+pub(super) const ONE_AT_A_TIME: Budget = Budget {
     name: "{part}-pdb",
     ..BUDGET
 };
 
+#[rustfmt::skip]
 pub(super) const DATACENTER: Declaration = Declaration {
     operator: Operator {
         name: "Cass Operator",
@@ -44,174 +56,59 @@ pub(super) const DATACENTER: Declaration = Declaration {
     parts: &[Part {
         only_if: &[NotOn("spec.stopped")],
         label: |place| place.fill("{name}"),
-        members: Members::new(&["spec.size"], 0),
         fields: &[
             (LABELS, "spec.podTemplateSpec.metadata.labels"),
             (LABELS, "spec.additionalLabels"),
             (NODE_SELECTOR, "spec.nodeSelector"),
             (NODE_SELECTOR, "spec.nodeAffinityLabels"),
         ],
-        apart: &[(
-            &[NotOn("spec.allowMultipleNodesPerWorker")],
-            Apart::Required,
-        )],
-        budget: &[(
-            &[Test(|place| {
-                Ok(place
-                    .dig("metadata.annotations")?
-                    .entry("cassandra.datastax.com/disable-pdb-creation")?
-                    .is_absent())
-            })],
-            ONE_AT_A_TIME,
-        )],
-        storage: &[(ALWAYS, Storage::Claim("spec.storageConfig"))],
+        apart: &[(&[NotOn(SHARES_NODES)], Apart::Required)],
+        budget: &[(&[Unset(NO_BUDGET)], ONE_AT_A_TIME)],
         rules: &[
             // The CRD rejects a pod spec without a list of containers, so advice must not begin one.
-            (
-                &[Set("spec.podTemplateSpec.spec")],
-                Then::Copy(&[
-                    (AFFINITY, "spec.podTemplateSpec.spec.affinity"),
-                    (
-                        SPREAD,
-                        "spec.podTemplateSpec.spec.topologySpreadConstraints",
-                    ),
-                ]),
-            ),
-            (
-                &[Mentions(
-                    "spec.podTemplateSpec.spec.volumes",
-                    &["\"server-data\""],
-                )],
-                Then::Unread(&[Data]),
-            ),
-            (
-                &[Mentions(
-                    "spec.podTemplateSpec.spec.containers",
-                    &["readinessProbe"],
-                )],
-                Then::Unread(PROBE),
-            ),
-            (
-                &[Mentions(
-                    "spec.config",
-                    &["data_file_directories", "commitlog_directory"],
-                )],
-                Then::Unread(&[Data]),
-            ),
-            (
-                &[Zero("spec.minReadySeconds")],
-                Then::Unread(&[Updated, Evicted]),
-            ),
+            (&[Set("spec.podTemplateSpec.spec")], Then::Copy(TEMPLATE)),
+            (&[Names("spec.podTemplateSpec.spec.volumes", "server-data")], Then::Unread(&[Data])),
+            (&[Overrides(CONTAINERS, "cassandra", &["readinessProbe"])], Then::Unread(PROBE)),
+            (&[Mentions("spec.config", FOLDERS)], Then::Unread(&[Data])),
+            (&[Zero("spec.minReadySeconds")], Then::Unread(&[Updated, Evicted])),
         ],
         unread: &[
             ("spec.maxUnavailable", &[Evicted, Updated]),
             ("spec.forceUpgradeRacks", &[Updated]),
         ],
-        finish: |place, set| {
-            let switch = place.dig("spec.allowMultipleNodesPerWorker")?;
-            place_racks(set, place, &place.dig("spec.racks")?, &switch)
-        },
+        finish: add_racks,
         also_reads: &["spec.racks"],
         ..NODES
     }],
 };
 
-pub(super) const K8SSANDRA: Declaration = Declaration {
-    operator: Operator {
-        name: "K8ssandra Operator",
-        repository: "https://github.com/k8ssandra/k8ssandra-operator",
-        version: "9e3d1b51",
-    },
-    group: "k8ssandra.io",
-    kind: "K8ssandraCluster",
-    summary: Summary {
-        members: "`spec.cassandra.datacenters[].size`",
-        ..SUMMARY
-    },
-    parts: &[Part {
-        at: "spec.cassandra.datacenters[]",
-        only_if: &[
-            NotOn("spec.cassandra.datacenters[].stopped"),
-            Test(is_not_created_yet),
-        ],
-        label: |place| place.fill("{spec.cassandra.datacenters[].metadata.name}"),
-        name: "{name}-{part}",
-        members: Members::new(&["spec.cassandra.datacenters[].size"], 0),
-        fields: &[
-            (LABELS, "spec.cassandra.metadata.pods.labels"),
-            (LABELS, "spec.cassandra.datacenters[].metadata.pods.labels"),
-        ],
-        apart: &[(
-            &[Test(|place| {
-                Ok(inherited(place, "softPodAntiAffinity")?.boolean()? != Some(true))
-            })],
-            Apart::Required,
-        )],
-        budget: &[(ALWAYS, ONE_AT_A_TIME)],
-        storage: &[(
-            ALWAYS,
-            Storage::Claim("spec.cassandra.datacenters[].storageConfig"),
-        )],
-        rules: &[
-            (
-                &[Mentions("spec.cassandra", &["disable-pdb-creation"])],
-                Then::Unread(&[Evicted]),
-            ),
-            (
-                &[Mentions(
-                    "spec.cassandra",
-                    &["data_file_directories", "commitlog_directory"],
-                )],
-                Then::Unread(&[Data]),
-            ),
-            (
-                &[Mentions("spec.cassandra", &["readinessProbe"])],
-                Then::Unread(PROBE),
-            ),
-        ],
-        finish: |place, set| {
-            place_racks(
-                set,
-                place,
-                &inherited(place, "racks")?,
-                &inherited(place, "softPodAntiAffinity")?,
-            )
-        },
-        ..NODES
-    }],
-};
-
-const NODES: Part = Part {
+#[rustfmt::skip]
+pub(super) const NODES: Part = Part {
     runs: ("cassandra", &[]),
+    members: Members::new(&[".size"], 0),
     selector: &[("cassandra.datastax.com/datacenter", "{part}")],
     labels: &[
         ("app.kubernetes.io/name", "cassandra"),
         ("app.kubernetes.io/managed-by", "cass-operator"),
     ],
-    update: &[(ALWAYS, Update::InTurn)],
+    storage: &[(ALWAYS, Storage::Claim(".storageConfig"))],
+    update: IN_TURN,
     tolerance: THREE_COPIES,
     shows: OPERATED,
     ..PART
 };
 
-/// Returns a field of a datacenter of `K8ssandra`, or else that of its cluster.
-fn inherited<'a>(place: &Place<'a>, field: &'static str) -> Result<Node<'a>, FieldError> {
-    let own = place.part.get(field)?;
-    if own.is_present() {
-        return Ok(own);
-    }
-    place.dig("spec.cassandra")?.get(field)
-}
-
-/// Returns whether the input lacks the `CassandraDatacenter`, which is judged by itself.
-fn is_not_created_yet(place: &Place<'_>) -> Result<bool, FieldError> {
-    let name = place.part.text_at("metadata.name")?;
-    let mut datacenters = place.neighbours("CassandraDatacenter");
-    Ok(datacenters.all(|it| it["metadata"]["name"] != name))
+fn add_racks(place: &Place<'_>, set: Created) -> Result<Created, FieldError> {
+    place_racks(
+        set,
+        place,
+        &place.dig("spec.racks")?,
+        &place.dig(SHARES_NODES)?,
+    )
 }
 
 /// Adds what the `racks` say about zones. `switch` is the field that removes the anti-affinity.
-fn place_racks(
+pub(super) fn place_racks(
     set: Created,
     place: &Place<'_>,
     racks: &Node<'_>,

@@ -18,6 +18,7 @@ const SUMMARY: Summary = Summary {
     storage: "a claim",
 };
 
+#[rustfmt::skip]
 pub(super) const CLUSTER: Declaration = Declaration {
     operator: Operator {
         name: "Crunchy Postgres Operator",
@@ -28,16 +29,14 @@ pub(super) const CLUSTER: Declaration = Declaration {
     kind: "PostgresCluster",
     summary: SUMMARY,
     parts: &[Part {
-        only_if: &[NotOn("spec.shutdown")],
-        apart: &[(
-            &[NotOn("spec.disableDefaultPodScheduling")],
-            Apart::Preferred,
-        )],
+        only_if: &[NotOn("spec.shutdown"), Lacks("PerconaPGCluster", "{name}")],
+        apart: &[(&[NotOn("spec.disableDefaultPodScheduling")], Apart::Preferred)],
         unread: &[("spec.paused", UNATTENDED)],
         ..INSTANCES
     }],
 };
 
+#[rustfmt::skip]
 pub(super) const PERCONA: Declaration = Declaration {
     operator: Operator {
         name: "Percona Operator for PostgreSQL",
@@ -65,41 +64,33 @@ pub(super) const PERCONA: Declaration = Declaration {
 const ONE_STAYS: Budget = Budget {
     name: "{name}-set-{part}",
     default: Limit::MinAvailable(1),
-    min_available: Some("spec.instances[].minAvailable"),
+    min_available: Some(".minAvailable"),
     ..BUDGET
 };
 
+#[rustfmt::skip]
 const INSTANCES: Part = Part {
     at: "spec.instances[]",
     name: "{name}-{part}",
     label: set_name,
     runs: ("postgresql", &[]),
-    members: Members::new(&["spec.instances[].replicas"], 1),
-    selector: &[
-        CLUSTER_LABEL,
-        ("postgres-operator.crunchydata.com/instance-set", "{part}"),
-    ],
+    members: Members::new(&[".replicas"], 1),
+    selector: &[CLUSTER_LABEL, ("postgres-operator.crunchydata.com/instance-set", "{part}")],
     labels: &[DATA_LABEL],
     together: &[CLUSTER_LABEL, DATA_LABEL],
     fields: &[
         (LABELS, "spec.metadata.labels"),
-        (LABELS, "spec.instances[].metadata.labels"),
-        (AFFINITY, "spec.instances[].affinity"),
-        (SPREAD, "spec.instances[].topologySpreadConstraints"),
+        (LABELS, ".metadata.labels"),
+        (AFFINITY, ".affinity"),
+        (SPREAD, ".topologySpreadConstraints"),
     ],
     budget: &[(&[Test(has_budget)], ONE_STAYS)],
-    storage: &[(
-        ALWAYS,
-        Storage::Claim("spec.instances[].dataVolumeClaimSpec"),
-    )],
-    update: &[(ALWAYS, Update::InTurn)],
+    storage: &[(ALWAYS, Storage::Claim(".dataVolumeClaimSpec"))],
+    update: IN_TURN,
     tolerance: patroni::FAILOVER,
     shows: OPERATED,
     rules: &[(
-        &[Mentions(
-            PATRONI,
-            &["synchronous_standby_names", "\"pause\":true"],
-        )],
+        &[Mentions(PATRONI, &["synchronous_standby_names", "\"pause\":true"])],
         Then::Unread(&[Tolerated]),
     )],
     finish: |place, set| patroni::wait_for_replicas(set, &place.dig(PATRONI)?, place.total),

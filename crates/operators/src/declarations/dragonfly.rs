@@ -7,6 +7,7 @@ use super::prelude::*;
 const CLAIM: &str = "spec.snapshot.persistentVolumeClaimSpec";
 const SHARED_CLAIM: &str = "spec.snapshot.existingPersistentVolumeClaimName";
 
+#[rustfmt::skip]
 pub(super) const DRAGONFLY: Declaration = Declaration {
     operator: Operator {
         name: "Dragonfly operator",
@@ -29,13 +30,8 @@ pub(super) const DRAGONFLY: Declaration = Declaration {
             ("app.kubernetes.io/name", "dragonfly"),
             ("app.kubernetes.io/part-of", "dragonfly"),
         ],
-        fields: &[
-            (AFFINITY, "spec.affinity"),
-            (SPREAD, "spec.topologySpreadConstraints"),
-            (NODE_SELECTOR, "spec.nodeSelector"),
-            (LABELS, "spec.labels"),
-            (LABELS, "spec.podMetadata.labels"),
-        ],
+        placement: Some("spec"),
+        fields: &[(LABELS, "spec.labels"), (LABELS, "spec.podMetadata.labels")],
         budget: &[(
             &[Several],
             Budget {
@@ -45,17 +41,11 @@ pub(super) const DRAGONFLY: Declaration = Declaration {
             },
         )],
         storage: &[
-            (
-                &[Mentions("spec.args", &["--dir", "--dbfilename"])],
-                Storage::Unknown("spec.args"),
-            ),
+            (&[Mentions("spec.args", &["--dir", "--dbfilename"])], Storage::Unknown("spec.args")),
             (&[Set(CLAIM)], Storage::Claim(CLAIM)),
             (&[Set(SHARED_CLAIM)], Storage::Unknown(SHARED_CLAIM)),
             // It can be a bucket.
-            (
-                &[Set("spec.snapshot.dir")],
-                Storage::Unknown("spec.snapshot.dir"),
-            ),
+            (&[Set("spec.snapshot.dir")], Storage::Unknown("spec.snapshot.dir")),
             (
                 OTHERWISE,
                 Storage::MayBeLost(
@@ -64,11 +54,8 @@ pub(super) const DRAGONFLY: Declaration = Declaration {
                 ),
             ),
         ],
-        update: &[(ALWAYS, Update::InTurn)],
-        tolerance: &[(
-            ALWAYS,
-            Tolerance::Failover("the operator makes a replica the master"),
-        )],
+        update: IN_TURN,
+        tolerance: &[(ALWAYS, Tolerance::Failover("the operator makes a replica the master"))],
         shows: OPERATED,
         rules: &[
             (
@@ -76,17 +63,8 @@ pub(super) const DRAGONFLY: Declaration = Declaration {
                 Then::ReadyTooEarly(&[Drain], "set spec.enableReplicationReadinessGate to true"),
             ),
             // A container of this name replaces that of the operator.
-            (
-                &[Mentions(
-                    "spec.additionalContainers",
-                    &["\"name\":\"dragonfly\""],
-                )],
-                Then::Unread(COMMAND),
-            ),
-            (
-                &[Mentions("spec.additionalVolumes", &["\"name\":\"df\""])],
-                Then::Unread(&[Data]),
-            ),
+            (&[Names("spec.additionalContainers", "dragonfly")], Then::Unread(COMMAND)),
+            (&[Names("spec.additionalVolumes", "df")], Then::Unread(&[Data])),
         ],
         unread: &[
             ("spec.customReadinessProbeConfigMap", PROBE),

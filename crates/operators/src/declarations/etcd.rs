@@ -2,6 +2,7 @@
 
 use super::prelude::*;
 
+#[rustfmt::skip]
 pub(super) const CLUSTER: Declaration = Declaration {
     operator: Operator {
         name: "etcd-operator",
@@ -31,10 +32,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
                 &[Is("spec.storageSpec.accessModes", &["ReadWriteMany"])],
                 Storage::Unknown("spec.storageSpec.pvcName"),
             ),
-            (
-                &[Set("spec.storageSpec")],
-                Storage::Claim("spec.storageSpec"),
-            ),
+            (&[Set("spec.storageSpec")], Storage::Claim("spec.storageSpec")),
             (
                 OTHERWISE,
                 Storage::Lost(
@@ -43,7 +41,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
                 ),
             ),
         ],
-        update: &[(ALWAYS, Update::Kubernetes(&[]))],
+        update: BY_KUBERNETES,
         shows: OPERATED,
         rules: &[
             (

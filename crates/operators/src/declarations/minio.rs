@@ -6,8 +6,9 @@ use policy::Statement;
 
 use super::prelude::*;
 
-const DRIVES: &str = "spec.pools[].volumesPerServer";
+const DRIVES: &str = ".volumesPerServer";
 
+#[rustfmt::skip]
 pub(super) const TENANT: Declaration = Declaration {
     operator: Operator {
         name: "MinIO Operator",
@@ -25,24 +26,14 @@ pub(super) const TENANT: Declaration = Declaration {
     parts: &[Part {
         at: "spec.pools[]",
         name: "{name}-{part}",
-        label: |place| {
-            Ok(place
-                .part
-                .string_at("name")?
-                .map_or_else(|| format!("ss-{}", place.index), str::to_owned))
-        },
+        label: pool_name,
         runs: ("minio", &["server", "https://servers"]),
-        members: Members::new(&["spec.pools[].servers"], 0),
+        members: Members::new(&[".servers"], 0),
         selector: &[("v1.min.io/tenant", "{name}"), ("v1.min.io/pool", "{part}")],
-        fields: &[
-            (LABELS, "spec.poolsMetadata.labels"),
-            (LABELS, "spec.pools[].labels"),
-            (AFFINITY, "spec.pools[].affinity"),
-            (SPREAD, "spec.pools[].topologySpreadConstraints"),
-            (NODE_SELECTOR, "spec.pools[].nodeSelector"),
-        ],
-        storage: &[(ALWAYS, Storage::Claim("spec.pools[].volumeClaimTemplate"))],
-        update: &[(ALWAYS, Update::Kubernetes(&[]))],
+        placement: Some("."),
+        fields: &[(LABELS, "spec.poolsMetadata.labels"), (LABELS, ".labels")],
+        storage: &[(ALWAYS, Storage::Claim(".volumeClaimTemplate"))],
+        update: BY_KUBERNETES,
         shows: OPERATED,
         rules: &[
             (
@@ -50,17 +41,11 @@ pub(super) const TENANT: Declaration = Declaration {
                 Then::ReadyTooEarly(&[], "set spec.readiness; the operator sets no probe"),
             ),
             (
-                &[Mentions(
-                    "spec.env",
-                    &["MINIO_STORAGE_CLASS", "MINIO_ERASURE_SET"],
-                )],
+                &[Mentions("spec.env", &["MINIO_STORAGE_CLASS", "MINIO_ERASURE_SET"])],
                 Then::Unread(&[Tolerated]),
             ),
             (
-                &[
-                    Is("spec.podManagementPolicy", &["OrderedReady"]),
-                    Set("spec.readiness"),
-                ],
+                &[Is("spec.podManagementPolicy", &["OrderedReady"]), Set("spec.readiness")],
                 Then::Unread(&[Restarts]),
             ),
         ],
@@ -70,6 +55,12 @@ pub(super) const TENANT: Declaration = Declaration {
         ..PART
     }],
 };
+
+/// Returns the name of the pool, or else one from its position.
+fn pool_name(place: &Place<'_>) -> Result<String, FieldError> {
+    let name = place.part.string_at("name")?;
+    Ok(name.map_or_else(|| format!("ss-{}", place.index), str::to_owned))
+}
 
 /// States how many servers may be missing while each erasure set still takes writes.
 fn code_erasures(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError> {

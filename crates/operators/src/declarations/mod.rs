@@ -1,4 +1,6 @@
 //! The operators that are declared: a file for each. `declared` explains the fields, and CONTRIBUTING.md how to add an operator.
+//!
+//! A declaration is a table. `#[rustfmt::skip]` keeps each of its rows on one line.
 
 mod argo_events;
 mod bank_vaults;
@@ -6,10 +8,12 @@ mod cassandra;
 mod crunchy;
 mod dragonfly;
 mod etcd;
+mod k8ssandra;
 mod mariadb;
 mod minio;
 mod mysql;
 mod opstree;
+mod opstree_cluster;
 mod patroni;
 mod rabbitmq;
 mod redpanda;
@@ -30,7 +34,7 @@ mod prelude {
     pub(super) use workload::FieldError;
 
     pub(super) use crate::codes::*;
-    pub(super) use crate::created::{Created, SPREAD};
+    pub(super) use crate::created::{Created, HOST, SPREAD};
     pub(super) use crate::declared::When::*;
     pub(super) use crate::declared::*;
     pub(super) use crate::model::{EVERYTHING, Operator, PLACEMENT, Summary};
@@ -40,18 +44,18 @@ const ALL: &[Declaration] = &[
     argo_events::EVENT_BUS,
     bank_vaults::VAULT,
     cassandra::DATACENTER,
-    cassandra::K8SSANDRA,
     crunchy::CLUSTER,
     crunchy::PERCONA,
     dragonfly::DRAGONFLY,
     etcd::CLUSTER,
+    k8ssandra::CLUSTER,
     mariadb::MARIADB,
     minio::TENANT,
     mysql::CLUSTER,
-    opstree::CLUSTER,
     opstree::REPLICATION,
     opstree::SENTINEL,
     opstree::STANDALONE,
+    opstree_cluster::CLUSTER,
     rabbitmq::CLUSTER,
     redpanda::REDPANDA,
     scylla::CLUSTER,

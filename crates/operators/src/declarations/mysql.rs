@@ -4,8 +4,16 @@ use workload::Path;
 use workload::edit::{Edit, instruction};
 
 use super::prelude::*;
-use crate::created::{HOST, REQUIRED_TERMS};
+use crate::created::REQUIRED_TERMS;
 
+const CONTAINERS: &str = "spec.podSpec.containers";
+const FOLDERS: &[&str] = &[
+    "datadir",
+    "innodb_data_home_dir",
+    "innodb_log_group_home_dir",
+];
+
+#[rustfmt::skip]
 pub(super) const CLUSTER: Declaration = Declaration {
     operator: Operator {
         name: "MySQL Operator",
@@ -31,59 +39,24 @@ pub(super) const CLUSTER: Declaration = Declaration {
         labels: &[
             ("mysql.oracle.com/instance-type", "group-member"),
             ("app.kubernetes.io/name", "mysql-innodbcluster-mysql-server"),
-            (
-                "app.kubernetes.io/instance",
-                "mysql-innodbcluster-{name}-mysql-server",
-            ),
+            ("app.kubernetes.io/instance", "mysql-innodbcluster-{name}-mysql-server"),
             ("app.kubernetes.io/component", "database"),
             ("app.kubernetes.io/managed-by", "mysql-operator"),
             ("app.kubernetes.io/created-by", "mysql-operator"),
         ],
-        fields: &[
-            (LABELS, "spec.podLabels"),
-            (AFFINITY, "spec.podSpec.affinity"),
-            (SPREAD, "spec.podSpec.topologySpreadConstraints"),
-            (NODE_SELECTOR, "spec.podSpec.nodeSelector"),
-        ],
-        budget: &[(
-            ALWAYS,
-            Budget {
-                name: "{name}-pdb",
-                ..BUDGET
-            },
-        )],
+        placement: Some("spec.podSpec"),
+        fields: &[(LABELS, "spec.podLabels")],
+        budget: &[(ALWAYS, Budget { name: "{name}-pdb", ..BUDGET })],
         storage: &[
-            (
-                &[Mentions(
-                    "spec.mycnf",
-                    &[
-                        "datadir",
-                        "innodb_data_home_dir",
-                        "innodb_log_group_home_dir",
-                    ],
-                )],
-                Storage::Unknown("spec.mycnf"),
-            ),
-            (
-                &[Mentions("spec.podSpec.volumes", &["\"datadir\""])],
-                Storage::Unknown("spec.podSpec.volumes"),
-            ),
+            (&[Mentions("spec.mycnf", FOLDERS)], Storage::Unknown("spec.mycnf")),
+            (&[Names("spec.podSpec.volumes", "datadir")], Storage::Unknown("spec.podSpec.volumes")),
             (OTHERWISE, Storage::Claim("spec.datadirVolumeClaimTemplate")),
         ],
-        update: &[(ALWAYS, Update::Kubernetes(&[]))],
+        update: BY_KUBERNETES,
         shows: OPERATED,
         rules: &[
-            (
-                &[Mentions(
-                    "spec.podSpec.containers",
-                    &["\"command\"", "\"args\""],
-                )],
-                Then::Unread(COMMAND),
-            ),
-            (
-                &[Mentions("spec.podSpec.containers", &["readinessProbe"])],
-                Then::Unread(PROBE),
-            ),
+            (&[Overrides(CONTAINERS, "mysql", &["command", "args"])], Then::Unread(COMMAND)),
+            (&[Overrides(CONTAINERS, "mysql", &["readinessProbe"])], Then::Unread(PROBE)),
         ],
         unread: &[("spec.podSpec.nodeName", PLACEMENT)],
         finish: advise_term,

@@ -1,226 +1,91 @@
 //! The Redis operator of Opstree, read from `internal/k8sutils` and `internal/controller/redisreplication`.
 
 use policy::Statement;
-use workload::Path;
 
 use super::prelude::*;
+use crate::advice::Advice;
 
-const OPERATOR: Operator = Operator {
+pub(super) const OPERATOR: Operator = Operator {
     name: "Opstree Redis Operator",
     repository: "https://github.com/OT-CONTAINER-KIT/redis-operator",
     version: "5dd04e17",
 };
-const GROUP: &str = "redis.redis.opstreelabs.in";
-const SIZE: &str = "spec.clusterSize";
+pub(super) const GROUP: &str = "redis.redis.opstreelabs.in";
+pub(super) const SIZE: &str = "spec.clusterSize";
+pub(super) const CLAIM: &str = "spec.storage.volumeClaimTemplate.spec";
+pub(super) const CONFIG_MAP: &str = ".redisConfig.additionalRedisConfig";
 const SUMMARY: Summary = Summary {
     members: "`spec.clusterSize`",
     budget: "only with `spec.pdb.enabled`; a majority stays available",
     apart: "**none**",
-    storage: "**the container**, unless `spec.storage` is set",
+    storage: "**the container**, unless `spec.storage` has a claim",
 };
 
+#[rustfmt::skip]
 pub(super) const STANDALONE: Declaration = Declaration {
     operator: OPERATOR,
     group: GROUP,
     kind: "Redis",
-    summary: Summary {
-        members: "one",
-        budget: "**none**",
-        ..SUMMARY
-    },
+    summary: Summary { members: "one", budget: "**none**", ..SUMMARY },
     parts: &[Part {
         members: Members::new(&[], 1),
-        selector: &[
-            ("app", "{name}"),
-            ("redis_setup_type", "standalone"),
-            ("role", "standalone"),
-        ],
-        fields: &[(LABELS, "metadata.labels")],
+        selector: &[("app", "{name}"), ("redis_setup_type", "standalone"), ("role", "standalone")],
+        placement: None,
+        budget: &[],
         ..SERVERS
     }],
 };
 
+#[rustfmt::skip]
 pub(super) const REPLICATION: Declaration = Declaration {
     operator: OPERATOR,
     group: GROUP,
     kind: "RedisReplication",
-    summary: Summary {
-        members: "`spec.clusterSize` and `spec.sentinel.size`",
-        ..SUMMARY
-    },
+    summary: Summary { members: "`spec.clusterSize` and `spec.sentinel.size`", ..SUMMARY },
     parts: &[
         Part {
-            selector: &[
-                ("app", "{name}"),
-                ("redis_setup_type", "replication"),
-                ("role", "replication"),
-            ],
-            budget: &[(
-                &[On("spec.pdb.enabled")],
-                Budget {
-                    name: "{name}-replication",
-                    ..MAJORITY
-                },
-            )],
-            tolerance: &[
-                (
-                    &[Test(has_sentinels)],
-                    Tolerance::Failover("the sentinels make a replica the master"),
-                ),
-                (
-                    OTHERWISE,
-                    Tolerance::Unknown(
-                        "the input has no sentinels that make a replica the master",
-                        "set spec.sentinel, or check the RedisSentinel together with it",
-                    ),
-                ),
-            ],
+            label: |_| Ok("replication".into()),
+            selector: &[("app", "{name}"), ("redis_setup_type", "{part}"), ("role", "{part}")],
+            tolerance: FAILOVER,
             ..SERVERS
         },
         Part {
             at: "spec.sentinel",
-            only_if: &[Set("spec.sentinel"), Several],
-            name: "{name}-s",
-            members: Members::new(&["spec.sentinel.size"], 0),
-            selector: &[
-                ("app", "{name}-s"),
-                ("redis_setup_type", "sentinel"),
-                ("role", "sentinel"),
-            ],
-            fields: &[
-                (LABELS, "metadata.labels"),
-                (AFFINITY, "spec.sentinel.affinity"),
-                (SPREAD, "spec.sentinel.topologySpreadConstraints"),
-                (NODE_SELECTOR, "spec.sentinel.nodeSelector"),
-            ],
-            update: &[(ALWAYS, Update::Kubernetes(&[]))],
-            finish: |place, set| need_quorum(place, set, "spec.sentinel.quorum"),
-            also_reads: &["spec.sentinel.quorum"],
+            only_if: &[Set("."), Several],
+            label: |_| Ok("s".into()),
+            members: Members::new(&[".size"], 0),
+            budget: &[],
+            update: BY_KUBERNETES,
+            finish: |place, set| need_quorum(place, set, ".quorum"),
+            also_reads: &[".quorum"],
             ..SENTINELS
         },
     ],
 };
 
+#[rustfmt::skip]
 pub(super) const SENTINEL: Declaration = Declaration {
     operator: OPERATOR,
     group: GROUP,
     kind: "RedisSentinel",
-    summary: Summary {
-        storage: "not needed",
-        ..SUMMARY
-    },
-    parts: &[Part {
-        name: "{name}-sentinel",
-        selector: &[
-            ("app", "{name}-sentinel"),
-            ("redis_setup_type", "sentinel"),
-            ("role", "sentinel"),
-        ],
-        budget: &[(
-            &[On("spec.pdb.enabled")],
-            Budget {
-                name: "{name}-sentinel",
-                ..MAJORITY
-            },
-        )],
-        finish: |place, set| need_quorum(place, set, "spec.redisSentinelConfig.quorum"),
-        also_reads: &["spec.redisSentinelConfig.quorum"],
-        ..SENTINELS
-    }],
+    summary: Summary { storage: "not needed", ..SUMMARY },
+    parts: &[SENTINELS],
 };
 
-pub(super) const CLUSTER: Declaration = Declaration {
-    operator: OPERATOR,
-    group: GROUP,
-    kind: "RedisCluster",
-    summary: Summary {
-        members: "`spec.clusterSize`, or `replicas` of `spec.redisLeader` and `spec.redisFollower`",
-        budget: "only with their `pdb.enabled`; a majority stays available",
-        storage: "**the container**, unless `spec.storage` and `spec.persistenceEnabled` are set",
-        ..SUMMARY
-    },
-    parts: &[
-        Part {
-            at: "spec.redisLeader",
-            name: "{name}-leader",
-            runs: ("redis-cluster", &[]),
-            members: Members::new(&[SIZE, "spec.redisLeader.replicas"], 3),
-            selector: &[
-                ("app", "{name}-leader"),
-                ("redis_setup_type", "cluster"),
-                ("role", "leader"),
-            ],
-            fields: &[
-                (LABELS, "metadata.labels"),
-                (AFFINITY, "spec.redisLeader.affinity"),
-                (SPREAD, "spec.redisLeader.topologySpreadConstraints"),
-                (NODE_SELECTOR, "spec.redisLeader.nodeSelector"),
-            ],
-            budget: &[(
-                &[On("spec.redisLeader.pdb.enabled")],
-                Budget {
-                    name: "{name}-leader",
-                    max_unavailable: Some("spec.redisLeader.pdb.maxUnavailable"),
-                    min_available: Some("spec.redisLeader.pdb.minAvailable"),
-                    ..MAJORITY
-                },
-            )],
-            tolerance: &[],
-            finish: need_followers,
-            ..SHARDS
-        },
-        Part {
-            at: "spec.redisFollower",
-            only_if: &[Test(|place| Ok(place.members > 0))],
-            name: "{name}-follower",
-            members: Members::new(&[SIZE, "spec.redisFollower.replicas"], 3),
-            selector: &[
-                ("app", "{name}-follower"),
-                ("redis_setup_type", "cluster"),
-                ("role", "follower"),
-            ],
-            fields: &[
-                (LABELS, "metadata.labels"),
-                (AFFINITY, "spec.redisFollower.affinity"),
-                (SPREAD, "spec.redisFollower.topologySpreadConstraints"),
-                (NODE_SELECTOR, "spec.redisFollower.nodeSelector"),
-            ],
-            budget: &[(
-                &[On("spec.redisFollower.pdb.enabled")],
-                Budget {
-                    name: "{name}-follower",
-                    max_unavailable: Some("spec.redisFollower.pdb.maxUnavailable"),
-                    min_available: Some("spec.redisFollower.pdb.minAvailable"),
-                    ..MAJORITY
-                },
-            )],
-            tolerance: &[(ALWAYS, Tolerance::Copies(2, PAIRS))],
-            ..SHARDS
-        },
-    ],
-};
-
-const PAIRS: &str =
-    "a leader and its follower are on different nodes, and are not evicted together";
-
-const MAJORITY: Budget = Budget {
-    default: Limit::MajorityOf(SIZE),
-    max_unavailable: Some("spec.pdb.maxUnavailable"),
-    min_available: Some("spec.pdb.minAvailable"),
-    ..BUDGET
-};
-
-const SERVERS: Part = Part {
+#[rustfmt::skip]
+pub(super) const SERVERS: Part = Part {
     runs: ("redis", &[]),
     members: Members::new(&[SIZE], 3),
-    fields: &[
-        (LABELS, "metadata.labels"),
-        (AFFINITY, "spec.affinity"),
-        (SPREAD, "spec.topologySpreadConstraints"),
-        (NODE_SELECTOR, "spec.nodeSelector"),
-    ],
+    placement: Some("."),
+    fields: &[(LABELS, "metadata.labels")],
+    budget: &[(&[On(".pdb.enabled"), Test(keeps_labels)], MAJORITY)],
     storage: &[
-        (&[Set("spec.storage")], Storage::Claim("spec.storage")),
+        (&[Set(CLAIM), Set(CONFIG_MAP)], Storage::Unknown(CONFIG_MAP)),
+        (&[Set(CLAIM)], Storage::Claim("spec.storage")),
+        (
+            &[Mentions("spec.storage.volumeMount.mountPath", &["\"/data"])],
+            Storage::Unknown("spec.storage"),
+        ),
         (
             OTHERWISE,
             Storage::MayBeLost(
@@ -231,67 +96,101 @@ const SERVERS: Part = Part {
     ],
     update: &[(
         ALWAYS,
-        Update::Kubernetes(&[(
-            "spec.updateStrategy",
-            "spec.kubernetesConfig.updateStrategy",
-        )]),
+        Update::Kubernetes(&[("spec.updateStrategy", "spec.kubernetesConfig.updateStrategy")]),
     )],
     shows: OPERATED,
-    rules: &[
-        (
-            &[Several],
-            Then::ReadyTooEarly(
-                &[],
-                "the default probe only sends PING, so set a readinessProbe that waits for the replication",
-            ),
-        ),
-        (
-            &[Mentions(
-                "spec.redisConfig.dynamicConfig",
-                &["save", "appendonly", "min-replicas"],
-            )],
-            Then::Unread(&[Data, Tolerated]),
-        ),
-    ],
-    unread: &[
-        ("spec.readinessProbe.exec", &[Readiness]),
-        ("spec.redisConfig.additionalRedisConfig", &[Tolerated]),
-    ],
+    rules: &[ONLY_PINGS, SETTINGS],
+    unread: &[(".readinessProbe.exec", &[Readiness]), (CONFIG_MAP, &[Tolerated])],
+    finish: relabel,
     ..PART
 };
 
+#[rustfmt::skip]
 const SENTINELS: Part = Part {
+    name: "{name}-{part}",
+    label: |_| Ok("sentinel".into()),
     runs: ("redis-sentinel", &[]),
+    selector: &[("app", "{name}-{part}"), ("redis_setup_type", "sentinel"), ("role", "sentinel")],
     storage: &[(
         ALWAYS,
         Storage::NotNeeded("a new sentinel gets its configuration from the operator"),
     )],
     rules: &[],
     unread: &[],
+    finish: |place, set| need_quorum(place, set, "spec.redisSentinelConfig.quorum"),
+    also_reads: &["spec.redisSentinelConfig.quorum"],
     ..SERVERS
 };
 
-const SHARDS: Part = Part {
-    labels: &[("cluster", "{name}")],
-    storage: &[
-        (
-            &[Set("spec.storage"), On("spec.persistenceEnabled")],
-            Storage::Claim("spec.storage"),
-        ),
-        (
-            OTHERWISE,
-            Storage::MayBeLost(
-                "spec.persistenceEnabled",
-                "unless it is a cache, set spec.persistenceEnabled to true, and set spec.storage.volumeClaimTemplate",
-            ),
-        ),
-    ],
-    unread: &[
-        ("spec.redisLeader.readinessProbe.exec", &[Readiness]),
-        ("spec.redisFollower.readinessProbe.exec", &[Readiness]),
-    ],
-    ..SERVERS
+const MAJORITY: Budget = Budget {
+    name: "{name}-{part}",
+    default: Limit::MajorityOf(SIZE),
+    max_unavailable: Some(".pdb.maxUnavailable"),
+    min_available: Some(".pdb.minAvailable"),
+    ..BUDGET
 };
+
+const FAILOVER: Cases<Tolerance> = &[
+    (
+        &[Test(has_sentinels)],
+        Tolerance::Failover("the sentinels make a replica the master"),
+    ),
+    (
+        OTHERWISE,
+        Tolerance::Unknown(
+            "the input has no sentinels that make a replica the master",
+            "set spec.sentinel, or check the RedisSentinel together with it",
+        ),
+    ),
+];
+
+pub(super) const ONLY_PINGS: (&[When], Then) = (
+    &[Several],
+    Then::ReadyTooEarly(
+        &[],
+        "the default probe only sends PING, so set a readinessProbe that waits for the replication",
+    ),
+);
+pub(super) const SETTINGS: (&[When], Then) = (
+    &[Mentions(
+        "spec.redisConfig.dynamicConfig",
+        &["save", "appendonly", "min-replicas"],
+    )],
+    Then::Unread(&[Data, Tolerated]),
+);
+
+/// Returns whether the pods have the labels that the budget of the operator selects.
+fn keeps_labels(place: &Place<'_>) -> Result<bool, FieldError> {
+    let (own, selector) = (place.dig("metadata.labels")?, place.selector()?);
+    for key in ["app", "role"] {
+        if own
+            .entry(key)?
+            .value()
+            .is_some_and(|value| *value != selector[key])
+        {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// The labels of the custom resource replace even those by which the StatefulSet selects its pods: `GetRedisLabels`.
+pub(super) fn relabel(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError> {
+    let (own, mut selector) = (place.dig("metadata.labels")?, place.selector()?);
+    for (key, value) in own.string_map()? {
+        if let Some(label) = selector.get_mut(key) {
+            *label = value.into();
+        }
+    }
+    set.object["spec"]["selector"]["matchLabels"] = selector.clone();
+    set.add_labels(selector.clone());
+
+    if place.dig(".pdb.enabled")?.boolean()? == Some(true) && !keeps_labels(place)? {
+        let text = "create a PodDisruptionBudget of your own; that of the operator selects no pods, because metadata.labels replaces their label app or role";
+        set = set.with_advice(Advice::new(&[MISSING_BUDGET], own.path(), text));
+    }
+    Ok(set.with_peers(selector))
+}
 
 fn has_sentinels(place: &Place<'_>) -> Result<bool, FieldError> {
     let name = place.resource.text_at("metadata.name")?;
@@ -306,7 +205,7 @@ fn need_quorum(
     set: Created,
     field: &'static str,
 ) -> Result<Created, FieldError> {
-    let field = place.dig(field)?;
+    let (set, field) = (relabel(place, set)?, place.dig(field)?);
     let quorum = field
         .string()?
         .and_then(|text| text.parse::<i32>().ok())
@@ -322,28 +221,4 @@ fn need_quorum(
             .improved_by(format!("set {} to {majority}", field.path()))
             .at(field.path()),
     ))
-}
-
-/// States that the keys of a leader are unavailable without it, unless it has a follower elsewhere.
-fn need_followers(place: &Place<'_>, set: Created) -> Result<Created, FieldError> {
-    let own = place.dig("spec.redisFollower.replicas")?;
-    let followers = own
-        .int32()?
-        .or(place.dig(SIZE)?.int32()?)
-        .map_or(0, i64::from);
-    if followers < place.members {
-        let statement = Statement::number(
-            Tolerated,
-            0,
-            "a leader has no follower that takes over its keys",
-        );
-        let fix = format!("set {} to {}", own.path(), place.members);
-        return Ok(set.state(statement.improved_by(fix).at(own.path())));
-    }
-
-    let statement = Statement::number(Tolerated, 1, "each leader has a follower");
-    let unknown = Statement::unknown(PerZone, "a leader and its follower may share a zone", "");
-    Ok(set
-        .state(statement.assuming(PAIRS))
-        .state(unknown.at(Path::fields("spec.redisFollower"))))
 }

@@ -6,13 +6,15 @@ use serde_json::Value;
 
 use super::prelude::*;
 
-const TYPE: &str = "spec.clusterSpec.statefulset.podAntiAffinity.type";
-const TOPOLOGY_KEY: &str = "spec.clusterSpec.statefulset.podAntiAffinity.topologyKey";
-const TEMPLATE: &str = "spec.clusterSpec.statefulset.podTemplate";
-const TERMS: &str = "spec.clusterSpec.statefulset.podTemplate.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
-const CLAIM: &str = "spec.clusterSpec.storage.persistentVolume.enabled";
-const HOST_PATH: &str = "spec.clusterSpec.storage.hostPath";
+const TYPE: &str = ".statefulset.podAntiAffinity.type";
+const TOPOLOGY_KEY: &str = ".statefulset.podAntiAffinity.topologyKey";
+const TEMPLATE: &str = ".statefulset.podTemplate";
+const TERMS: &str = ".statefulset.podTemplate.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+const CLAIM: &str = ".storage.persistentVolume.enabled";
+const ONE_COPY: &[&str] = &["replications\":1,", "replications\":1}"];
+const ABOUT_DATA: &[&str] = &["data_directory", "write_caching", "\"developer_mode\":true"];
 
+#[rustfmt::skip]
 pub(super) const REDPANDA: Declaration = Declaration {
     operator: Operator {
         name: "Redpanda Operator",
@@ -27,126 +29,76 @@ pub(super) const REDPANDA: Declaration = Declaration {
         apart: "required",
         storage: "a claim",
     },
-    parts: &[Part {
-        label: |place| {
-            Ok(place
-                .dig("spec.clusterSpec.nameOverride")?
-                .string()?
-                .filter(|name| !name.is_empty())
-                .unwrap_or("redpanda")
-                .to_owned())
-        },
-        runs: ("redpanda", &[]),
-        members: Members::new(&["spec.clusterSpec.statefulset.replicas"], 3),
-        selector: &[
-            ("app.kubernetes.io/name", "{part}"),
-            ("app.kubernetes.io/instance", "{name}"),
-            ("app.kubernetes.io/component", "{part}-statefulset"),
-        ],
-        labels: &[("cluster.redpanda.com/broker", "true")],
-        fields: &[
-            (LABELS, "spec.clusterSpec.commonLabels"),
-            (
-                LABELS,
-                "spec.clusterSpec.statefulset.additionalSelectorLabels",
-            ),
-            (LABELS, "spec.clusterSpec.statefulset.podTemplate.labels"),
-            (NODE_AFFINITY, "spec.clusterSpec.affinity.nodeAffinity"),
-            (NODE_SELECTOR, "spec.clusterSpec.nodeSelector"),
-            (
-                NODE_SELECTOR,
-                "spec.clusterSpec.statefulset.podTemplate.spec.nodeSelector",
-            ),
-            (NODE_SELECTOR, "spec.clusterSpec.statefulset.nodeSelector"),
-            (
-                SPREAD,
-                "spec.clusterSpec.statefulset.podTemplate.spec.topologySpreadConstraints",
-            ),
-        ],
-        apart: &[
-            (&[Is(TYPE, &["hard"])], Apart::RequiredOver(TOPOLOGY_KEY)),
-            (&[Is(TYPE, &["soft"])], Apart::Preferred),
-            (&[Unset(TYPE), Unset(TERMS)], Apart::Required),
-        ],
-        budget: &[(
-            ALWAYS,
-            Budget {
-                max_unavailable: Some("spec.clusterSpec.statefulset.budget.maxUnavailable"),
-                ..BUDGET
-            },
-        )],
-        storage: &[
-            (
-                &[Mentions(
-                    "spec.clusterSpec.statefulset.podTemplate.spec.volumes",
-                    &["\"datadir\""],
-                )],
-                Storage::Unknown(TEMPLATE),
-            ),
-            (&[NotOff(CLAIM)], Storage::Claim(CLAIM)),
-            (&[Mentions(HOST_PATH, &["/"])], Storage::Unknown(HOST_PATH)),
-            (
-                OTHERWISE,
-                Storage::Lost(
-                    CLAIM,
-                    "set spec.clusterSpec.storage.persistentVolume.enabled to true",
-                ),
-            ),
-        ],
-        update: &[(ALWAYS, Update::InTurn)],
-        shows: OPERATED,
-        rules: &[
-            (
-                &[Unset(TYPE)],
-                Then::Copy(&[(
-                    AFFINITY,
-                    "spec.clusterSpec.statefulset.podTemplate.spec.affinity",
-                )]),
-            ),
-            (
-                &[Is(TYPE, &["custom"])],
-                Then::Copy(&[(
-                    ANTI_AFFINITY,
-                    "spec.clusterSpec.statefulset.podAntiAffinity.custom",
-                )]),
-            ),
-            (
-                &[Is(TYPE, &["soft"])],
-                Then::Advise(&[ONLY_PREFERRED], TYPE, "hard"),
-            ),
-            // The chart renders templates in these values.
-            (&[Mentions(TEMPLATE, &["{{"])], Then::Unread(PLACEMENT)),
-            (
-                &[
-                    Mentions(
-                        "spec.clusterSpec.config",
-                        &["replications\":1,", "replications\":1}"],
-                    ),
-                    Several,
-                ],
-                Then::Unread(&[Tolerated]),
-            ),
-            (
-                &[Mentions(
-                    "spec.clusterSpec.config",
-                    &["data_directory", "write_caching", "\"developer_mode\":true"],
-                )],
-                Then::Unread(&[Data]),
-            ),
-        ],
-        unread: &[
-            ("spec.clusterSpec.affinity.podAntiAffinity", PLACEMENT),
-            (
-                "spec.clusterSpec.statefulset.topologySpreadConstraints",
-                &[PerZone],
-            ),
-            ("spec.chartRef.useFlux", &[Updated]),
-        ],
-        finish: doubt_pools,
-        also_reads: &[TOPOLOGY_KEY, "spec.clusterSpec.nameOverride"],
-        ..PART
-    }],
+    parts: &[BROKERS],
 };
+
+#[rustfmt::skip]
+const BROKERS: Part = Part {
+    at: "spec.clusterSpec",
+    label: chart_name,
+    runs: ("redpanda", &[]),
+    members: Members::new(&[".statefulset.replicas"], 3),
+    selector: &[
+        ("app.kubernetes.io/name", "{part}"),
+        ("app.kubernetes.io/instance", "{name}"),
+        ("app.kubernetes.io/component", "{part}-statefulset"),
+    ],
+    labels: &[("cluster.redpanda.com/broker", "true")],
+    fields: &[
+        (LABELS, ".commonLabels"),
+        (LABELS, ".statefulset.additionalSelectorLabels"),
+        (LABELS, ".statefulset.podTemplate.labels"),
+        (NODE_AFFINITY, ".affinity.nodeAffinity"),
+        (NODE_SELECTOR, ".nodeSelector"),
+        (NODE_SELECTOR, ".statefulset.podTemplate.spec.nodeSelector"),
+        (NODE_SELECTOR, ".statefulset.nodeSelector"),
+        (SPREAD, ".statefulset.podTemplate.spec.topologySpreadConstraints"),
+    ],
+    apart: &[
+        (&[Is(TYPE, &["hard"])], Apart::RequiredOver(TOPOLOGY_KEY)),
+        (&[Is(TYPE, &["soft"])], Apart::Preferred),
+        (&[Unset(TYPE), Unset(TERMS)], Apart::Required),
+    ],
+    budget: &[(
+        ALWAYS,
+        Budget { max_unavailable: Some(".statefulset.budget.maxUnavailable"), ..BUDGET },
+    )],
+    storage: &[
+        (&[Names(".statefulset.podTemplate.spec.volumes", "datadir")], Storage::Unknown(TEMPLATE)),
+        (&[NotOff(CLAIM)], Storage::Claim(CLAIM)),
+        (&[Mentions(".storage.hostPath", &["/"])], Storage::Unknown(".storage.hostPath")),
+        (OTHERWISE, Storage::Lost(CLAIM, "set {at}.storage.persistentVolume.enabled to true")),
+    ],
+    update: IN_TURN,
+    shows: OPERATED,
+    rules: &[
+        (&[Unset(TYPE)], Then::Copy(&[(AFFINITY, ".statefulset.podTemplate.spec.affinity")])),
+        (
+            &[Is(TYPE, &["custom"])],
+            Then::Copy(&[(ANTI_AFFINITY, ".statefulset.podAntiAffinity.custom")]),
+        ),
+        (&[Is(TYPE, &["soft"])], Then::Advise(&[ONLY_PREFERRED], TYPE, "hard")),
+        // The chart renders templates in these values.
+        (&[Mentions(TEMPLATE, &["{{"])], Then::Unread(PLACEMENT)),
+        (&[Mentions(".config", ONE_COPY), Several], Then::Unread(&[Tolerated])),
+        (&[Mentions(".config", ABOUT_DATA)], Then::Unread(&[Data])),
+    ],
+    unread: &[
+        (".affinity.podAntiAffinity", PLACEMENT),
+        (".statefulset.topologySpreadConstraints", &[PerZone]),
+        ("spec.chartRef.useFlux", &[Updated]),
+    ],
+    finish: doubt_pools,
+    also_reads: &[TOPOLOGY_KEY, ".nameOverride"],
+    ..PART
+};
+
+fn chart_name(place: &Place<'_>) -> Result<String, FieldError> {
+    Ok(match place.part.text_at("nameOverride")? {
+        "" => "redpanda".to_owned(),
+        name => name.to_owned(),
+    })
+}
 
 /// Returns whether the object adds brokers to a `Redpanda`.
 pub(super) fn is_pool(object: &Value) -> bool {
@@ -164,7 +116,7 @@ fn doubt_pools(place: &Place<'_>, set: Created) -> Result<Created, FieldError> {
     {
         return Ok(set);
     }
-    let replicas = place.dig("spec.clusterSpec.statefulset.replicas")?;
+    let replicas = place.dig(".statefulset.replicas")?;
     Ok(set.doubt(
         EVERYTHING,
         replicas.path(),

@@ -5,6 +5,7 @@ use super::prelude::*;
 
 const CLUSTER_LABELS: Labels = &[("app", "scylla"), ("scylla/cluster", "{name}")];
 
+#[rustfmt::skip]
 pub(super) const CLUSTER: Declaration = Declaration {
     operator: Operator {
         name: "Scylla Operator",
@@ -21,14 +22,10 @@ pub(super) const CLUSTER: Declaration = Declaration {
     },
     parts: &[Part {
         at: "spec.datacenter.racks[]",
-        name: "{name}-{spec.datacenter.name}-{spec.datacenter.racks[].name}",
+        name: "{name}-{spec.datacenter.name}-{.name}",
         runs: ("scylladb/scylla", &[]),
-        members: Members::new(&["spec.datacenter.racks[].members"], 0),
-        selector: &[
-            ("app", "scylla"),
-            ("scylla/cluster", "{name}"),
-            ("scylla/rack", "{spec.datacenter.racks[].name}"),
-        ],
+        members: Members::new(&[".members"], 0),
+        selector: &[("app", "scylla"), ("scylla/cluster", "{name}"), ("scylla/rack", "{.name}")],
         labels: &[
             ("scylla/datacenter", "{spec.datacenter.name}"),
             ("app.kubernetes.io/name", "scylla"),
@@ -37,31 +34,16 @@ pub(super) const CLUSTER: Declaration = Declaration {
         together: CLUSTER_LABELS,
         fields: &[
             (LABELS, "spec.podMetadata.labels"),
-            (
-                ANTI_AFFINITY,
-                "spec.datacenter.racks[].placement.podAntiAffinity",
-            ),
-            (
-                NODE_AFFINITY,
-                "spec.datacenter.racks[].placement.nodeAffinity",
-            ),
+            (ANTI_AFFINITY, ".placement.podAntiAffinity"),
+            (NODE_AFFINITY, ".placement.nodeAffinity"),
         ],
-        budget: &[(
-            ALWAYS,
-            Budget {
-                selector: CLUSTER_LABELS,
-                ..BUDGET
-            },
-        )],
-        storage: &[(ALWAYS, Storage::Claim("spec.datacenter.racks[].storage"))],
-        update: &[(ALWAYS, Update::InTurn)],
+        budget: &[(ALWAYS, Budget { selector: CLUSTER_LABELS, ..BUDGET })],
+        storage: &[(ALWAYS, Storage::Claim(".storage"))],
+        update: IN_TURN,
         tolerance: THREE_COPIES,
         shows: OPERATED,
         rules: &[(
-            &[Mentions(
-                "spec.scyllaArgs",
-                &["workdir", "director", "seeds", "fsync"],
-            )],
+            &[Mentions("spec.scyllaArgs", &["workdir", "director", "seeds", "fsync"])],
             Then::Unread(COMMAND),
         )],
         unread: &[("spec.externalSeeds", &[Tolerated])],

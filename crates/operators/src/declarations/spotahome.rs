@@ -4,8 +4,14 @@ use super::prelude::*;
 
 /// The number of Redis servers lowers both budgets, also that of the sentinels.
 const FEW_SERVERS: When = Is("spec.redis.replicas", &["1", "2"]);
-const CLAIM: &str = "spec.redis.storage.persistentVolumeClaim";
+const HAS_BUDGET: When = NotOn(".disablePodDisruptionBudget");
+const OWN_LABELS: (&[When], Then) = (
+    &[Unset("spec.labelWhitelist")],
+    Then::Copy(&[(LABELS, "metadata.labels")]),
+);
+const CLAIM: &str = ".storage.persistentVolumeClaim";
 
+#[rustfmt::skip]
 pub(super) const FAILOVER: Declaration = Declaration {
     operator: Operator {
         name: "Spotahome Redis Operator",
@@ -23,42 +29,31 @@ pub(super) const FAILOVER: Declaration = Declaration {
     parts: &[SERVERS, SENTINELS],
 };
 
-const SERVER_BUDGET: Budget = Budget {
+const TWO_STAY: Budget = Budget {
     name: "rfr-{name}",
     default: Limit::MinAvailable(2),
     instead: "set spec.redis.replicas to 3, or set spec.redis.disablePodDisruptionBudget to true and delete the budget",
     ..BUDGET
 };
 
+#[rustfmt::skip]
 const SERVERS: Part = Part {
     at: "spec.redis",
     name: "rfr-{name}",
+    label: |_| Ok("redis".into()),
     runs: ("redis", &[]),
-    members: Members::new(&["spec.redis.replicas"], 3).at_least(1),
+    members: Members::new(&[".replicas"], 3).at_least(1),
     selector: &[
         ("app.kubernetes.io/name", "{name}"),
-        ("app.kubernetes.io/component", "redis"),
+        ("app.kubernetes.io/component", "{part}"),
         ("app.kubernetes.io/part-of", "redis-failover"),
     ],
     labels: &[("redisfailovers.databases.spotahome.com/name", "{name}")],
-    fields: &[
-        (AFFINITY, "spec.redis.affinity"),
-        (SPREAD, "spec.redis.topologySpreadConstraints"),
-        (NODE_SELECTOR, "spec.redis.nodeSelector"),
-    ],
-    apart: &[(&[Unset("spec.redis.affinity")], Apart::Preferred)],
+    placement: Some("."),
+    apart: &[(&[Unset(".affinity")], Apart::Preferred)],
     budget: &[
-        (
-            &[NotOn("spec.redis.disablePodDisruptionBudget"), FEW_SERVERS],
-            Budget {
-                default: Limit::MinAvailable(1),
-                ..SERVER_BUDGET
-            },
-        ),
-        (
-            &[NotOn("spec.redis.disablePodDisruptionBudget")],
-            SERVER_BUDGET,
-        ),
+        (&[HAS_BUDGET, FEW_SERVERS], Budget { default: Limit::MinAvailable(1), ..TWO_STAY }),
+        (&[HAS_BUDGET], TWO_STAY),
     ],
     storage: &[
         (&[Set(CLAIM)], Storage::Claim(CLAIM)),
@@ -66,105 +61,59 @@ const SERVERS: Part = Part {
             OTHERWISE,
             Storage::MayBeLost(
                 CLAIM,
-                "unless it is a cache, set spec.redis.storage.persistentVolumeClaim",
+                "unless it is a cache, set {at}.storage.persistentVolumeClaim",
             ),
         ),
     ],
-    update: &[(ALWAYS, Update::InTurn)],
-    tolerance: &[(
-        ALWAYS,
-        Tolerance::Failover("the sentinels make a replica the master"),
-    )],
+    update: IN_TURN,
+    tolerance: &[(ALWAYS, Tolerance::Failover("the sentinels make a replica the master"))],
     shows: OPERATED,
     rules: &[
+        OWN_LABELS,
+        (&[Mentions(".customConfig", &["save", "dir "])], Then::Unread(&[Data])),
         (
-            &[Unset("spec.labelWhitelist")],
-            Then::Copy(&[(LABELS, "metadata.labels")]),
-        ),
-        (
-            &[Mentions("spec.redis.customConfig", &["save", "dir "])],
-            Then::Unread(&[Data]),
-        ),
-        (
-            &[Mentions(
-                "spec.redis.customConfig",
-                &["min-replicas", "min-slaves", "-priority"],
-            )],
+            &[Mentions(".customConfig", &["min-replicas", "min-slaves", "-priority"])],
             Then::Unread(&[Tolerated]),
         ),
     ],
     unread: &[
-        ("spec.redis.command", COMMAND),
-        ("spec.redis.customReadinessProbe", PROBE),
+        (".command", COMMAND),
+        (".customReadinessProbe", PROBE),
         ("spec.bootstrapNode", &[OneCluster, Tolerated]),
     ],
-    also_reads: &["spec.redis"],
+    also_reads: &["."],
     ..PART
 };
 
-const SENTINEL_BUDGET: Budget = Budget {
+const TWO_SENTINELS: Budget = Budget {
     name: "rfs-{name}",
     instead: "run 3 Redis servers and 3 sentinels; or set spec.sentinel.disablePodDisruptionBudget to true, and replace the budget by your own",
-    ..SERVER_BUDGET
+    ..TWO_STAY
 };
 
 /// They are a Deployment.
+#[rustfmt::skip]
 const SENTINELS: Part = Part {
     at: "spec.sentinel",
-    only_if: &[Test(|place| {
-        Ok(place.dig("spec.bootstrapNode")?.is_absent()
-            || place.dig("spec.bootstrapNode.allowSentinels")?.boolean()? == Some(true))
-    })],
+    only_if: &[Test(has_sentinels)],
     name: "rfs-{name}",
+    label: |_| Ok("sentinel".into()),
     runs: ("redis-sentinel", &[]),
-    members: Members::new(&["spec.sentinel.replicas"], 3).at_least(1),
-    selector: &[
-        ("app.kubernetes.io/name", "{name}"),
-        ("app.kubernetes.io/component", "sentinel"),
-        ("app.kubernetes.io/part-of", "redis-failover"),
-    ],
-    fields: &[
-        (AFFINITY, "spec.sentinel.affinity"),
-        (SPREAD, "spec.sentinel.topologySpreadConstraints"),
-        (NODE_SELECTOR, "spec.sentinel.nodeSelector"),
-    ],
-    apart: &[(&[Unset("spec.sentinel.affinity")], Apart::Preferred)],
     budget: &[
-        (
-            &[
-                NotOn("spec.sentinel.disablePodDisruptionBudget"),
-                FEW_SERVERS,
-            ],
-            Budget {
-                default: Limit::MinAvailable(1),
-                ..SENTINEL_BUDGET
-            },
-        ),
-        (
-            &[NotOn("spec.sentinel.disablePodDisruptionBudget")],
-            SENTINEL_BUDGET,
-        ),
+        (&[HAS_BUDGET, FEW_SERVERS], Budget { default: Limit::MinAvailable(1), ..TWO_SENTINELS }),
+        (&[HAS_BUDGET], TWO_SENTINELS),
     ],
     storage: &[(
         ALWAYS,
         Storage::NotNeeded("a new sentinel gets its configuration from the operator"),
     )],
-    update: &[(ALWAYS, Update::Kubernetes(&[]))],
+    update: BY_KUBERNETES,
     tolerance: &[],
-    rules: &[
-        (
-            &[Unset("spec.labelWhitelist")],
-            Then::Copy(&[(LABELS, "metadata.labels")]),
-        ),
-        (
-            &[Mentions("spec.sentinel.customConfig", &["quorum"])],
-            Then::Unread(&[Tolerated]),
-        ),
-    ],
-    unread: &[
-        ("spec.sentinel.command", COMMAND),
-        ("spec.sentinel.customReadinessProbe", PROBE),
-    ],
-    also_reads: &["spec.sentinel"],
+    rules: &[OWN_LABELS, (&[Mentions(".customConfig", &["quorum"])], Then::Unread(&[Tolerated]))],
     ..SERVERS
 };
+
+fn has_sentinels(place: &Place<'_>) -> Result<bool, FieldError> {
+    let bootstrap = place.dig("spec.bootstrapNode")?;
+    Ok(bootstrap.is_absent() || bootstrap.boolean_at("allowSentinels")? == Some(true))
+}

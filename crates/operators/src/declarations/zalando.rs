@@ -8,10 +8,10 @@ use serde_json::Value;
 use super::patroni;
 use super::prelude::*;
 use crate::advice::Advice;
-use crate::created::HOST;
 
 const INSTANCES: &str = "spec.numberOfInstances";
 
+#[rustfmt::skip]
 pub(super) const POSTGRESQL: Declaration = Declaration {
     operator: Operator {
         name: "Zalando Postgres Operator",
@@ -31,35 +31,22 @@ pub(super) const POSTGRESQL: Declaration = Declaration {
         members: Members::new(&[INSTANCES], 0),
         selector: &[("application", "spilo"), ("cluster-name", "{name}")],
         labels: &[("team", "{spec.teamId}")],
-        fields: &[
-            (SPREAD, "spec.topologySpreadConstraints"),
-            (NODE_AFFINITY, "spec.nodeAffinity"),
-        ],
+        fields: &[(SPREAD, "spec.topologySpreadConstraints"), (NODE_AFFINITY, "spec.nodeAffinity")],
         budget: &[(
             &[Test(has_budget)],
-            Budget {
-                name: "postgres-{name}-pdb",
-                default: Limit::MinAvailable(1),
-                ..BUDGET
-            },
+            Budget { name: "postgres-{name}-pdb", default: Limit::MinAvailable(1), ..BUDGET },
         )],
         storage: &[(ALWAYS, Storage::Claim("spec.volume"))],
-        update: &[(ALWAYS, Update::InTurn)],
+        update: IN_TURN,
         tolerance: patroni::FAILOVER,
         shows: OPERATED,
         rules: &[
             (
-                &[Mentions(
-                    "spec.postgresql.parameters",
-                    &["synchronous_standby_names"],
-                )],
+                &[Mentions("spec.postgresql.parameters", &["synchronous_standby_names"])],
                 Then::Unread(&[Tolerated]),
             ),
             (
-                &[Mentions(
-                    "spec.env",
-                    &["PGROOT", "PGDATA", "SPILO_CONFIGURATION", "PATRONI_"],
-                )],
+                &[Mentions("spec.env", &["PGROOT", "PGDATA", "SPILO_CONFIGURATION", "PATRONI_"])],
                 Then::Unread(&[Tolerated, Data]),
             ),
         ],

@@ -3,15 +3,21 @@
 
 use super::prelude::*;
 
-/// The words in the configuration of ZooKeeper that change its votes or the place of its data.
-pub(super) const DECISIVE_KEYS: &[&str] = &[
-    "peerType",
-    "weight.",
-    "group.",
-    "dataDir",
-    "dataLogDir",
-    "forceSync",
-];
+/// The settings of ZooKeeper that change its votes or the place of its data.
+pub(super) const DECISIVE_SETTINGS: (&[When], Then) = (
+    &[Mentions(
+        ".config.additionalConfig",
+        &[
+            "peerType",
+            "weight.",
+            "group.",
+            "dataDir",
+            "dataLogDir",
+            "forceSync",
+        ],
+    )],
+    Then::Unread(&[Tolerated, Data]),
+);
 
 /// The budget, if its field is 0.
 pub(super) const DEFAULT_BUDGET: Budget = Budget {
@@ -19,6 +25,12 @@ pub(super) const DEFAULT_BUDGET: Budget = Budget {
     ..BUDGET
 };
 
+pub(super) const OWN_BUDGET: Budget = Budget {
+    max_unavailable: Some(".maxUnavailableReplicas"),
+    ..DEFAULT_BUDGET
+};
+
+#[rustfmt::skip]
 pub(super) const CLUSTER: Declaration = Declaration {
     operator: Operator {
         name: "Pravega ZooKeeper operator",
@@ -38,24 +50,10 @@ pub(super) const CLUSTER: Declaration = Declaration {
         members: Members::new(&["spec.replicas"], 3).at_least(1),
         selector: &[("app", "{name}")],
         labels: &[("kind", "ZookeeperMember"), ("release", "{name}")],
-        fields: &[
-            (LABELS, "spec.labels"),
-            (LABELS, "spec.pod.labels"),
-            (AFFINITY, "spec.pod.affinity"),
-            (SPREAD, "spec.pod.topologySpreadConstraints"),
-            (NODE_SELECTOR, "spec.pod.nodeSelector"),
-        ],
+        placement: Some("spec.pod"),
+        fields: &[(LABELS, "spec.labels"), (LABELS, "spec.pod.labels")],
         apart: &[(&[Unset("spec.pod.affinity")], Apart::Preferred)],
-        budget: &[
-            (&[Zero("spec.maxUnavailableReplicas")], DEFAULT_BUDGET),
-            (
-                OTHERWISE,
-                Budget {
-                    max_unavailable: Some("spec.maxUnavailableReplicas"),
-                    ..DEFAULT_BUDGET
-                },
-            ),
-        ],
+        budget: &[(&[Zero(".maxUnavailableReplicas")], DEFAULT_BUDGET), (OTHERWISE, OWN_BUDGET)],
         storage: &[
             (
                 &[Is("spec.storageType", &["ephemeral"])],
@@ -63,17 +61,11 @@ pub(super) const CLUSTER: Declaration = Declaration {
             ),
             (OTHERWISE, Storage::Claim("spec.persistence")),
         ],
-        update: &[(ALWAYS, Update::Kubernetes(&[]))],
+        update: BY_KUBERNETES,
         shows: OPERATED,
         rules: &[
-            (
-                &[Mentions("spec.config.additionalConfig", DECISIVE_KEYS)],
-                Then::Unread(&[Tolerated, Data]),
-            ),
-            (
-                &[Mentions("spec.volumeMounts", &["\"/data"])],
-                Then::Unread(&[Data]),
-            ),
+            DECISIVE_SETTINGS,
+            (&[Mentions("spec.volumeMounts", &["\"/data"])], Then::Unread(&[Data])),
         ],
         ..PART
     }],

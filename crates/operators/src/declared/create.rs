@@ -6,7 +6,9 @@ use serde_json::{Value, json};
 use workload::edit::{Edit, instruction};
 use workload::{FieldError, Node, Path};
 
-use super::{Apart, Budget, Fields, Limit, Part, Place, Storage, Then, Tolerance, Update, When};
+use super::{
+    Apart, Budget, Fields, Limit, POD_SPEC, Part, Place, Storage, Then, Tolerance, Update, When,
+};
 use crate::advice::Advice;
 use crate::codes::{BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM};
 use crate::created::{Created, ENSEMBLE, HOST, Pods, budget};
@@ -27,7 +29,7 @@ pub(super) fn all(
             sets.push((part.finish)(&place, stateful_set(part, &place)?)?);
 
             if let Some(declared) = place.choose(part.budget)? {
-                let new = (part.finish_budget)(&place, disruption_budget(part, declared, &place)?)?;
+                let new = (part.finish_budget)(&place, disruption_budget(declared, &place)?)?;
                 // The items of a list can share one budget.
                 if budgets.last().is_none_or(|last| last.object != new.object) {
                     budgets.push(new);
@@ -43,7 +45,7 @@ fn stateful_set(part: &Part, place: &Place<'_>) -> Result<Created, FieldError> {
     let (image, args) = part.runs;
     let pods = Pods {
         name: place.fill(part.name)?,
-        selector: place.labels(part.selector)?,
+        selector: place.selector()?,
         labels: json!({}),
         container: json!({ "name": image.rsplit('/').next(), "image": image, "args": args }),
         defaults: json!({}),
@@ -58,13 +60,16 @@ fn stateful_set(part: &Part, place: &Place<'_>) -> Result<Created, FieldError> {
 
     // The user can replace any label, except those of the selector.
     set.add_labels(place.labels(part.labels)?);
+    if let Some(spec) = part.placement {
+        set.copy(&place.dig(spec)?, POD_SPEC)?;
+    }
     copy(&mut set, place, part.fields)?;
     for (conditions, then) in part.rules {
         if place.meets(conditions)? {
             set = follow(set, place, conditions, then)?;
         }
     }
-    set.add_labels(place.labels(part.selector)?);
+    set.add_labels(place.selector()?);
 
     if !part.together.is_empty() {
         let ensemble = place.fill("{kind} {name}")?;
@@ -143,8 +148,8 @@ fn store(set: Created, place: &Place<'_>, storage: &Storage) -> Result<Created, 
     let path = |field| place.dig(field).map(|node| node.path());
     Ok(match *storage {
         Storage::Claim(field) => set.keeps_data(path(field)?),
-        Storage::Lost(field, fix) => set.lose_data(path(field)?, fix, place.total),
-        Storage::MayBeLost(field, fix) => set.may_lose_data(path(field)?, fix),
+        Storage::Lost(field, fix) => set.lose_data(path(field)?, place.fill(fix)?, place.total),
+        Storage::MayBeLost(field, fix) => set.may_lose_data(path(field)?, place.fill(fix)?),
         Storage::NotNeeded(reason) => set.shows(Fact::Data, reason),
         Storage::Unknown(field) => {
             let reason = format!(
@@ -191,11 +196,7 @@ fn tolerate(set: Created, place: &Place<'_>, tolerance: &Tolerance) -> Created {
     }
 }
 
-fn disruption_budget(
-    part: &Part,
-    declared: &Budget,
-    place: &Place<'_>,
-) -> Result<Created, FieldError> {
+fn disruption_budget(declared: &Budget, place: &Place<'_>) -> Result<Created, FieldError> {
     let field = |path: Option<&'static str>| path.map(|path| place.dig(path)).transpose();
     let (max, min) = (
         field(declared.max_unavailable)?,
@@ -216,7 +217,7 @@ fn disruption_budget(
     };
 
     let selector = match declared.selector {
-        [] => place.labels(part.selector)?,
+        [] => place.selector()?,
         own => place.labels(own)?,
     };
     let name = place.fill(declared.name)?;

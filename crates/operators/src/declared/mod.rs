@@ -1,7 +1,10 @@
 //! The form in which a simple operator is declared. The operators themselves are in `declarations`.
 //!
-//! All paths start at the root of the custom resource, and `[]` stands for the current item of [`Part::at`].
-//! In names and labels, `{name}` is the name of the custom resource, `{part}` is [`Part::label`], and `{spec.a.b}` is that field.
+//! A path starts at the root of the custom resource, as `spec.replicas` does. With a leading dot, it starts at [`Part::at`].
+//! A label or an annotation is written `metadata.labels[KEY]`.
+//!
+//! In names, labels and the advice about storage, `{name}` is the name of the custom resource, `{part}` is [`Part::label`],
+//! `{at}` is the path of the part, and `{spec.a.b}` is the value of that field.
 
 mod create;
 mod place;
@@ -9,7 +12,7 @@ mod place;
 use policy::{Disruption, Fact};
 use workload::FieldError;
 
-use crate::created::Created;
+use crate::created::{Created, SPREAD};
 use crate::model::{Model, Operator, Summary, Unread};
 
 pub(crate) use place::{Place, When};
@@ -36,6 +39,18 @@ pub(crate) const ANTI_AFFINITY: &str = "spec.template.spec.affinity.podAntiAffin
 pub(crate) const NODE_AFFINITY: &str = "spec.template.spec.affinity.nodeAffinity";
 /// The node selector of the pods.
 pub(crate) const NODE_SELECTOR: &str = "spec.template.spec.nodeSelector";
+
+/// Kubernetes updates the pods, and the user cannot change how.
+pub(crate) const BY_KUBERNETES: Cases<Update> = &[(ALWAYS, Update::Kubernetes(&[]))];
+/// The operator always updates one pod after the other.
+pub(crate) const IN_TURN: Cases<Update> = &[(ALWAYS, Update::InTurn)];
+
+/// The fields below [`Part::placement`].
+const POD_SPEC: Fields = &[
+    (AFFINITY, "affinity"),
+    (SPREAD, "topologySpreadConstraints"),
+    (NODE_SELECTOR, "nodeSelector"),
+];
 
 /// The facts that most operators take care of.
 pub(crate) const OPERATED: &[Fact] = &[
@@ -77,6 +92,9 @@ pub(crate) struct Part {
     pub(crate) labels: Labels,
     /// If all items of [`Self::at`] form one system, the labels that all its pods have.
     pub(crate) together: Labels,
+    /// The field that has `affinity`, `topologySpreadConstraints` and `nodeSelector`, as a pod spec does.
+    pub(crate) placement: Option<&'static str>,
+    /// The other fields that reach the StatefulSet.
     pub(crate) fields: Fields,
     /// The operator's own anti-affinity. The first case that holds counts, here and in the next four fields.
     pub(crate) apart: Cases<Apart>,
@@ -109,6 +127,7 @@ pub(crate) const PART: Part = Part {
     selector: &[],
     labels: &[],
     together: &[],
+    placement: None,
     fields: &[],
     apart: &[],
     budget: &[],
@@ -248,9 +267,12 @@ impl Declaration {
     /// Returns the model that the declaration describes.
     pub(crate) fn model(&'static self) -> Model {
         let mut unread: Vec<Unread> = Vec::new();
-        for (path, facts) in self.parts.iter().flat_map(|part| part.unread) {
-            if unread.iter().all(|field| field.path != *path) {
-                unread.push(Unread::new(path, facts));
+        for part in self.parts {
+            for (path, facts) in part.unread {
+                let path = part.absolute(path);
+                if unread.iter().all(|field| field.path != path) {
+                    unread.push(Unread::new(path, facts));
+                }
             }
         }
 
@@ -270,6 +292,15 @@ impl Declaration {
 }
 
 impl Part {
+    /// Returns `path` from the root of the custom resource. Models are made once, and last as long as the program.
+    fn absolute(&self, path: &'static str) -> &'static str {
+        match path {
+            "." => self.at,
+            _ if path.starts_with('.') => format!("{}{path}", self.at).leak(),
+            _ => path,
+        }
+    }
+
     /// Returns the fields that the part reads or advises.
     fn reads(&self) -> Vec<&'static str> {
         fn conditions<T>(cases: Cases<T>) -> impl Iterator<Item = &'static When> {
@@ -279,6 +310,9 @@ impl Part {
 
         let mut reads = [self.members.fields, self.also_reads].concat();
         reads.extend(sources(self.fields));
+        if let Some(spec) = self.placement.map(|spec| self.absolute(spec)) {
+            reads.extend(sources(POD_SPEC).map(|field| &*format!("{spec}.{field}").leak()));
+        }
         let all = (self.only_if.iter())
             .chain(conditions(self.apart))
             .chain(conditions(self.budget))
@@ -311,6 +345,6 @@ impl Part {
                 _ => {}
             }
         }
-        reads
+        reads.into_iter().map(|path| self.absolute(path)).collect()
     }
 }

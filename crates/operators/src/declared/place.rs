@@ -5,6 +5,7 @@ use workload::quantity::Quantity;
 use workload::{FieldError, Node};
 
 use super::{Cases, Labels, Part};
+use crate::pod::named;
 
 /// A condition. Anything that needs more logic is a [`When::Test`].
 pub(crate) enum When {
@@ -22,10 +23,18 @@ pub(crate) enum When {
     NotOff(&'static str),
     /// The field has one of these values, in any case of letters.
     Is(&'static str, &'static [&'static str]),
+    /// The field is absent, or has none of these values.
+    IsNot(&'static str, &'static [&'static str]),
     /// The field is a quantity of zero.
     Zero(&'static str),
     /// One of these words is anywhere in the field or below it.
     Mentions(&'static str, &'static [&'static str]),
+    /// The list has an item with this name.
+    Names(&'static str, &'static str),
+    /// In the list, the item with this name sets one of these fields.
+    Overrides(&'static str, &'static str, &'static [&'static str]),
+    /// The namespace has no custom resource of this kind and name. Such a resource is judged by itself.
+    Lacks(&'static str, &'static str),
     /// The part has more than one pod.
     Several,
     /// The function returns `true`.
@@ -43,9 +52,12 @@ impl When {
             | Self::Off(field)
             | Self::NotOff(field)
             | Self::Is(field, _)
+            | Self::IsNot(field, _)
             | Self::Zero(field)
-            | Self::Mentions(field, _) => Some(field),
-            Self::Several | Self::Test(_) => None,
+            | Self::Mentions(field, _)
+            | Self::Names(field, _)
+            | Self::Overrides(field, ..) => Some(field),
+            Self::Lacks(..) | Self::Several | Self::Test(_) => None,
         }
     }
 
@@ -69,10 +81,19 @@ impl When {
                 let text = text(field)?;
                 values.iter().any(|value| value.eq_ignore_ascii_case(&text))
             }
+            Self::IsNot(field, values) => !Self::Is(field, values).holds(place)?,
             Self::Zero(field) => Quantity::of(&place.dig(field)?)?.is_some_and(|it| it.is_zero()),
             Self::Mentions(field, words) => {
                 let text = text(field)?;
                 words.iter().any(|word| text.contains(word))
+            }
+            Self::Names(list, name) => named(&place.dig(list)?, name)?.is_some(),
+            Self::Overrides(list, name, fields) => named(&place.dig(list)?, name)?
+                .is_some_and(|item| fields.iter().any(|field| item.value_at(field).is_some())),
+            Self::Lacks(kind, name) => {
+                let name = place.fill(name)?;
+                let mut others = place.neighbours(kind);
+                others.all(|other| other["metadata"]["name"] != name)
             }
             Self::Several => place.members > 1,
             Self::Test(test) => test(place)?,
@@ -94,6 +115,7 @@ pub(crate) struct Place<'a> {
     /// The number of pods in the whole system.
     pub(crate) total: i64,
     label: String,
+    selector: Labels,
 }
 
 impl<'a> Place<'a> {
@@ -118,6 +140,7 @@ impl<'a> Place<'a> {
                 members: part.members.default,
                 total: 0,
                 label: String::new(),
+                selector: part.selector,
             };
             for field in part.members.fields {
                 let number = place.dig(field)?.int32()?.map(i64::from);
@@ -143,8 +166,8 @@ impl<'a> Place<'a> {
 
     /// Returns the node from which `path` starts, and the rest of the path.
     pub(super) fn start(&self, path: &'static str) -> (&Node<'a>, &'static str) {
-        match path.split_once("[].") {
-            Some((_, rest)) => (&self.part, rest),
+        match path.strip_prefix('.') {
+            Some(rest) => (&self.part, rest),
             None => (self.resource, path),
         }
     }
@@ -152,7 +175,11 @@ impl<'a> Place<'a> {
     /// Returns the field at `path`.
     pub(crate) fn dig(&self, path: &'static str) -> Result<Node<'a>, FieldError> {
         let (start, rest) = self.start(path);
-        start.dig(rest)
+        match rest.strip_suffix(']').and_then(|it| it.split_once('[')) {
+            Some((map, key)) => start.dig(map)?.entry(key),
+            None if rest.is_empty() => Ok(*start),
+            None => start.dig(rest),
+        }
     }
 
     /// Returns whether all conditions hold.
@@ -178,11 +205,13 @@ impl<'a> Place<'a> {
     /// Returns `template` with the value of each `{field}`.
     pub(crate) fn fill(&self, template: &'static str) -> Result<String, FieldError> {
         let (mut text, mut rest) = (String::new(), template);
+        let at = self.part.path().to_string();
         while let Some((before, after)) = rest.split_once('{')
             && let Some((field, after)) = after.split_once('}')
         {
             text += before;
             text += match field {
+                "at" => &at,
                 "name" => self.resource.text_at("metadata.name")?,
                 "part" => &self.label,
                 _ => self.dig(field)?.string()?.unwrap_or_default(),
@@ -198,6 +227,11 @@ impl<'a> Place<'a> {
             .iter()
             .map(|(key, value)| Ok(((*key).to_owned(), self.fill(value)?.into())));
         filled.collect::<Result<Map<_, _>, _>>().map(Value::Object)
+    }
+
+    /// Returns the labels by which the StatefulSet selects its pods.
+    pub(crate) fn selector(&self) -> Result<Value, FieldError> {
+        self.labels(self.selector)
     }
 
     /// Returns the other objects of a kind in the namespace of the custom resource.
