@@ -15,6 +15,7 @@ use crate::codes::{
 };
 use crate::copies;
 use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
+use crate::facts::Doubt;
 use crate::model::{Model, Operator, Summary};
 
 const FACTS: &[(Fact, &str)] = &[
@@ -31,6 +32,31 @@ const FACTS: &[(Fact, &str)] = &[
         "the operator gives a new pod the claim of the old one",
     ),
     (Fact::Restarts, "the operator starts the instances again"),
+];
+
+/// The annotations that change the pods or stop the operator. Each has the values that do not, and the facts that it can change.
+const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
+    ("cnpg.io/podPatch", &["", "[]"], PATCHED),
+    ("cnpg.io/fencedInstances", &["", "[]"], &[Fact::Tolerated]),
+    ("cnpg.io/reconciliationLoop", &["", "enabled"], UNATTENDED),
+    (
+        "cnpg.io/reconcilePodSpec",
+        &["", "enabled"],
+        &[Fact::Updated],
+    ),
+];
+const PATCHED: &[Fact] = &[
+    Fact::PerNode,
+    Fact::PerZone,
+    Fact::Readiness,
+    Fact::Data,
+    Fact::Rejoins,
+];
+const UNATTENDED: &[Fact] = &[
+    Fact::Tolerated,
+    Fact::Updated,
+    Fact::Rejoins,
+    Fact::Restarts,
 ];
 
 pub(crate) fn models() -> Vec<Model> {
@@ -54,6 +80,7 @@ pub(crate) fn models() -> Vec<Model> {
             "spec.instances",
             "spec.nodeMaintenanceWindow",
             "spec.postgresql.synchronous",
+            "spec.primaryUpdateMethod",
             "spec.schedulerName",
             "spec.topologySpreadConstraints",
         ]);
@@ -107,9 +134,14 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
 
-    let hibernation = cluster
-        .dig("metadata.annotations")?
-        .entry("cnpg.io/hibernation")?;
+    let annotations = cluster.dig("metadata.annotations")?;
+    for (key, harmless, facts) in ANNOTATIONS {
+        let field = annotations.entry(key)?;
+        if !harmless.contains(&field.string()?.unwrap_or_default()) {
+            pods.doubts.push(Doubt::unread(field.path(), facts));
+        }
+    }
+    let hibernation = annotations.entry("cnpg.io/hibernation")?;
     if hibernation.string()? == Some("on") {
         return Err(FieldError::new(
             &hibernation,
@@ -175,6 +207,35 @@ fn keep_apart(
 /// ignores `minSyncReplicas` while too few standbys are ready.
 fn standbys(pods: Created, cluster: &Node<'_>, instances: i64) -> Result<Created, FieldError> {
     let mut pods = pods.takes_over(instances, "the operator promotes a replica");
+    if instances < 2 {
+        return Ok(pods);
+    }
+    if cluster.text_at("spec.primaryUpdateMethod")? != "switchover" {
+        let restart = Statement::number(
+            Fact::Updated,
+            1,
+            "the primary restarts without a switchover",
+        );
+        pods = pods.state(restart.assuming("clients wait while an update restarts the primary"));
+    }
+
+    // `docs/src/failover.md`: a standby that is left must be sure to have each commit.
+    let synchronous = cluster.dig("spec.postgresql.synchronous")?;
+    let annotations = cluster.dig("metadata.annotations")?;
+    let needs_quorum = match annotations
+        .entry("alpha.cnpg.io/failoverQuorum")?
+        .string()?
+    {
+        Some(text) => ["1", "t", "true"].contains(&text.to_lowercase().as_str()),
+        None => synchronous.boolean_at("failoverQuorum")? == Some(true),
+    };
+    if let Some(number) = synchronous.int32_at("number")?.filter(|_| needs_quorum) {
+        let reason = format!(
+            "with failoverQuorum, the operator promotes a replica only if at most {number} of the instances are missing"
+        );
+        let statement = Statement::number(Fact::Tolerated, number.into(), reason);
+        pods = pods.state(statement.at(synchronous.path()));
+    }
 
     // The map itself names the copies that leave none to spare.
     for own in copies::standbys(cluster, &[])? {

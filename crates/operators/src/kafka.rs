@@ -15,6 +15,7 @@ use crate::codes::{
 };
 use crate::copies::{IN_SYNC, number};
 use crate::created::{Created, HOST, Pods, REQUIRED_TERMS, SPREAD, budget, count};
+use crate::facts::{Doubt, Refusal};
 use crate::model::{Model, Operator, PLACEMENT, Summary};
 
 /// The label that names the `Kafka` of a node pool.
@@ -132,9 +133,17 @@ fn servers(
             kafka.filter(|kafka| own.value_at(field).is_none() && kafka.value_at(field).is_some());
         kafka.copied()
     };
-    match inherited("template.pod") {
+    // Before version 0.49, which is the first with the API v1, any template of a pool replaces the whole one of its Kafka.
+    let may_be_old = resource.text_at("apiVersion")? != "kafka.strimzi.io/v1";
+    let whole = inherited("template").filter(|kafka| may_be_old && has_pool_template(kafka));
+    match inherited("template.pod").or(whole) {
         Some(kafka) => pods.inherit(&kafka, POD)?,
         None => pods.copy(own, POD)?,
+    }
+    if may_be_old && inherited("template.pod").is_some() && own.value_at("template").is_some() {
+        let reason =
+            "before Strimzi 0.49, a node pool with a template of its own gets none from its Kafka";
+        pods = pods.doubt(PLACEMENT, own.path().field("template"), reason);
     }
 
     let heap = inherited("jvmOptions")
@@ -154,6 +163,59 @@ fn servers(
     Ok(pods
         .shows_all(FACTS)
         .updates_in_turn("Strimzi restarts one pod at a time"))
+}
+
+/// Returns whether `spec.kafka` has a part of a template that node pools inherit.
+fn has_pool_template(kafka: &Node<'_>) -> bool {
+    let parts = kafka.value_at("template").and_then(Value::as_object);
+    let mut parts = parts.into_iter().flatten().map(|(name, _)| name.as_str());
+    parts.any(|name| {
+        name.starts_with("perPod")
+            || [
+                "podSet",
+                "persistentVolumeClaim",
+                "kafkaContainer",
+                "initContainer",
+            ]
+            .contains(&name)
+    })
+}
+
+/// The settings that must not exceed the number of brokers: `validateIntConfigProperty` in `KafkaCluster.java`.
+const AT_MOST_BROKERS: [&str; 4] = [
+    "default.replication.factor",
+    "offsets.topic.replication.factor",
+    "transaction.state.log.replication.factor",
+    "transaction.state.log.min.isr",
+];
+
+/// Adds the fields of a `Kafka` with this number of `brokers` that stop the operator.
+fn stop_operator(mut pods: Created, kafka: &Node<'_>, brokers: i64) -> Result<Created, FieldError> {
+    let is_in_parent = pods.parent.is_some();
+    let annotations = kafka.dig("metadata.annotations")?;
+    let pause = annotations.entry("strimzi.io/pause-reconciliation")?;
+    if pause.string()? == Some("true") {
+        pods.doubts.push(Doubt {
+            is_in_parent,
+            ..Doubt::unread(pause.path(), &[Fact::Updated])
+        });
+    }
+
+    // Without brokers, their node pools are in another input.
+    for setting in AT_MOST_BROKERS.into_iter().filter(|_| brokers > 0) {
+        let field = kafka.dig("spec.kafka.config")?.entry(setting)?;
+        if let Some(copies) = number(&field)?.filter(|copies| *copies > brokers) {
+            let text = format!("run {copies} brokers, or set {setting} to {brokers}");
+            pods.refusals.push(Refusal {
+                reason: format!("{setting} is {copies}, but the number of brokers is {brokers}"),
+                advice: Advice {
+                    is_in_parent,
+                    ..Advice::new(&[], field.path(), text)
+                },
+            });
+        }
+    }
+    Ok(pods)
 }
 
 /// Returns what Strimzi creates from a `KafkaNodePool`.
@@ -224,14 +286,12 @@ fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> 
             .in_ensemble(&format!("Kafka {cluster}"), path, total, "node pools")
             .with_peers(peers);
     }
+    let brokers = with_role("broker").iter().sum();
     if roles.contains(&"broker") {
-        pods = spare_brokers(
-            pods,
-            shared.as_ref(),
-            with_role("broker").iter().sum(),
-            path,
-            is_controller,
-        )?;
+        pods = spare_brokers(pods, shared.as_ref(), brokers, path, is_controller)?;
+    }
+    if let Some(kafka) = kafka {
+        pods = stop_operator(pods, &kafka, brokers)?;
     }
     pods = data(pods, &spec.get("storage")?, is_controller, total)?;
 
@@ -345,6 +405,7 @@ fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldErr
         )?;
         if part == "kafka" {
             pods = spare_brokers(pods, Some(&own), nodes, path, false)?;
+            pods = stop_operator(pods, kafka, nodes)?;
         }
         created.extend(disruption_budget(kafka, others, name, part, nodes)?);
         created.push(advise_budget(pods, others, nodes, path));

@@ -250,7 +250,7 @@ fn create(database: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError>
         "Standalone" => {
             created.object["spec"]["replicas"] = 1.into();
             created.object["spec"]["template"]["spec"]["containers"][0]["args"] = json!([]);
-            Ok(vec![created])
+            Ok(vec![created.without_votes()])
         }
         _ => Err(FieldError::new(
             &spec.get("type")?,

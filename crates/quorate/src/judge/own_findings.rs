@@ -99,12 +99,13 @@ pub(crate) fn too_few_standbys(applied: &Applied, position: usize) -> Option<Dia
 
 /// Returns the findings that the operator stops before it creates the object at `position`.
 pub(crate) fn refusals(applied: &Applied, position: usize) -> Vec<Diagnostic> {
-    let Some((resource, created)) = applied.created.get(position) else {
+    let Some((_, created)) = applied.created.get(position) else {
         return Vec::new();
     };
-    let (manifest, object) = (&applied.objects[*resource], &applied.identities[*resource]);
 
     let finding = |refusal: &Refusal| {
+        let resource = applied.resource(position, refusal.advice.is_in_parent);
+        let (manifest, object) = (&applied.objects[resource], &applied.identities[resource]);
         let (path, message) = (refusal.advice.path.pointer(), refusal.reason.clone());
         let place = manifest.place(&path);
         Diagnostic {
