@@ -1,6 +1,6 @@
 //! A cluster in memory. It finds objects by kind, namespace and name.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use foldhash::HashMap;
@@ -110,6 +110,20 @@ impl Cluster {
             refused,
             replaced,
         }
+    }
+
+    /// Counts the objects at these positions as replaced, so that no look-up finds them. Others stand for them under another name.
+    #[must_use]
+    pub fn without(mut self, replaced: &BTreeSet<usize>) -> Self {
+        if !replaced.is_empty() {
+            for positions in self.index.values_mut().flat_map(BTreeMap::values_mut) {
+                positions.retain(|position| !replaced.contains(position));
+            }
+            self.replaced.extend(replaced);
+            self.replaced.sort_unstable();
+            self.replaced.dedup();
+        }
+        self
     }
 
     /// Returns the built-in resources, and the custom ones of these objects.

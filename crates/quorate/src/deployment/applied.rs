@@ -59,7 +59,8 @@ impl Applied {
             &environment.operator_configurations,
             policies,
         );
-        let cluster = Cluster::with_resources(environment.resources.clone(), values);
+        let cluster = Cluster::with_resources(environment.resources.clone(), values)
+            .without(&created.all_renamed());
 
         let effective = |object: &Arc<Object>| {
             let mut identity = object.identity.clone();

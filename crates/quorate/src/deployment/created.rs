@@ -3,7 +3,7 @@
 //! They join the cluster, so that the policies judge them together with all other objects. `judge/translate.rs` turns a finding about one of them
 //! into one about its custom resource. The report mentions them nowhere else.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
@@ -16,6 +16,7 @@ use serde_json::Value;
 use sources::Object;
 use workload::complete::complete_in_place;
 use workload::kind::split_api_version;
+use workload::selector::Answer;
 use workload::{FieldError, Node, Path};
 
 use crate::deployment::environment::has_operator;
@@ -50,6 +51,8 @@ pub(crate) struct CreatedObjects {
     existing: HashSet<usize>,
     /// The positions in `created` of the objects that the inputs have, too.
     exported: HashSet<usize>,
+    /// By the position of a created StatefulSet: those of the workloads in the inputs that have its pods under other names.
+    renamed: HashMap<usize, Vec<usize>>,
     /// The positions of the budgets that may select created pods, by a label that no model knows.
     undecided: HashSet<usize>,
     /// The positions of custom resources that cannot be read, each with the field.
@@ -113,14 +116,6 @@ pub(crate) fn add(
                 .push((position, FieldError::new(&name, problem)));
             continue;
         }
-        if has_other_names(&created, object, &owned)
-            && let Ok(name) = Node::root(&values[position]).dig("metadata.name")
-        {
-            let problem = "the input has the workloads that the operator has created, and these are judged instead";
-            all.unreadable
-                .push((position, FieldError::new(&name, problem)));
-            continue;
-        }
         if created.iter().any(Created::is_set) {
             modelled.insert((namespace(object), object.identity.spoken()));
         }
@@ -135,6 +130,12 @@ pub(crate) fn add(
                 }
                 all.existing.insert(*existing);
                 all.exported.insert(all.created.len());
+            }
+            let renamed = renamed(&created, object, &owned);
+            if !renamed.is_empty() {
+                all.existing.extend(&renamed);
+                all.exported.insert(all.created.len());
+                all.renamed.insert(all.first + all.created.len(), renamed);
             }
             added.push(Arc::new(new));
             all.created.push((position, created));
@@ -281,35 +282,37 @@ fn has_pods_of(workload: &Value, created: &Created) -> bool {
         && selector.is_some_and(|all| all.iter().all(|(key, value)| labels[key] == *value))
 }
 
-/// The workloads of the inputs, by their namespace and the name of their owner.
-type Owned<'a> = HashMap<(&'a str, &'a str), Vec<&'a Value>>;
+/// The workloads of the inputs with their positions, by their namespace and the name of their owner.
+type Owned<'a> = HashMap<(&'a str, &'a str), Vec<(usize, &'a Value)>>;
 
 fn owned_workloads<'a>(objects: &'a [Arc<Object>], values: &'a [Arc<Value>]) -> Owned<'a> {
     let mut owned = Owned::new();
-    for (object, value) in objects.iter().zip(values) {
+    for (position, (object, value)) in objects.iter().zip(values).enumerate() {
         if ["StatefulSet", "Deployment"].contains(&object.identity.kind.as_str())
             && let Some(owner) = value["metadata"]["ownerReferences"][0]["name"].as_str()
         {
             let workloads = owned.entry((namespace(object), owner)).or_default();
-            workloads.push(value);
+            workloads.push((position, &**value));
         }
     }
     owned
 }
 
-/// Returns whether the inputs have the pods of a created StatefulSet in a workload with another name or kind. They would count twice.
-fn has_other_names(created: &[Created], resource: &Object, owned: &Owned<'_>) -> bool {
+/// Returns the positions of the workloads that have the pods of the StatefulSet `set` under another name or kind.
+fn renamed(set: &Created, resource: &Object, owned: &Owned<'_>) -> Vec<usize> {
     let name = resource.identity.name.as_deref().unwrap_or_default();
-    let workloads = owned.get(&(namespace(resource), name));
-    workloads.into_iter().flatten().any(|workload| {
-        let is_same = |set: &Created| {
-            set.object["kind"] == workload["kind"]
-                && set.object["metadata"]["name"] == workload["metadata"]["name"]
-        };
-        is_owned_by(workload, &resource.identity)
-            && created.iter().any(|set| has_pods_of(workload, set))
-            && !created.iter().any(is_same)
-    })
+    let is_renamed = |workload: &Value| {
+        let is_same = set.object["kind"] == workload["kind"]
+            && set.object["metadata"]["name"] == workload["metadata"]["name"];
+        !is_same && has_pods_of(workload, set) && is_export(workload, set, resource)
+    };
+    let workloads = owned
+        .get(&(namespace(resource), name))
+        .into_iter()
+        .flatten();
+    workloads
+        .filter_map(|(position, workload)| is_renamed(workload).then_some(*position))
+        .collect()
 }
 
 fn is_owned_by(object: &Value, resource: &ObjectRef) -> bool {
@@ -341,6 +344,42 @@ impl CreatedObjects {
     /// Returns whether the object at `position` is one of the inputs that an operator has created.
     pub(crate) fn exists(&self, position: usize) -> bool {
         self.existing.contains(&position)
+    }
+
+    /// Returns the positions of the workloads in the inputs that the created StatefulSet at `position` stands for under another name.
+    /// For example, some operators create a StatefulSet for each pod.
+    pub(crate) fn renamed(&self, position: usize) -> &[usize] {
+        self.renamed.get(&position).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the same for all StatefulSets. Policies must not find these workloads, or their pods would count twice.
+    pub(crate) fn all_renamed(&self) -> BTreeSet<usize> {
+        self.renamed.values().flatten().copied().collect()
+    }
+
+    /// Returns the names of the StatefulSets that a finding about the object at `position` concerns, if an operator creates it.
+    pub(crate) fn sets_of(&self, position: usize) -> Vec<String> {
+        let Some((source, object)) = self.get(position) else {
+            return Vec::new();
+        };
+        let name = |set: &Created| Some(set.object["metadata"]["name"].as_str()?.to_owned());
+        if object.is_set() {
+            return Vec::from_iter(name(object));
+        }
+
+        // The StatefulSets of a custom resource follow their budgets.
+        let selector = selectors::selector(&object.object);
+        let later = self.created[position - self.first..].iter();
+        let sets = later
+            .take_while(|(other, _)| other == source)
+            .map(|(_, set)| set);
+        let is_selected = |set: &&Created| {
+            set.is_set()
+                && selector
+                    .as_ref()
+                    .is_some_and(|it| it.matches(&set.labels()) != Answer::No)
+        };
+        sets.filter(is_selected).filter_map(name).collect()
     }
 
     /// Returns the position of the custom resource of a created object. For any other object, this is its own position.

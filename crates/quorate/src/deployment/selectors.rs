@@ -85,7 +85,7 @@ fn pod_labels(object: &Object, value: &Value) -> Option<Labels> {
 }
 
 /// Returns the selector of a budget. The policies report one that cannot be read.
-fn selector(budget: &Value) -> Option<Selector> {
+pub(super) fn selector(budget: &Value) -> Option<Selector> {
     Selector::read(&Node::root(budget).dig("spec.selector").ok()?).ok()
 }
 

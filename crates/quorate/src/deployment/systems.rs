@@ -261,7 +261,8 @@ impl Group {
             let own = [false, true]
                 .map(|is_in_parent| applied.resource(position, is_in_parent))
                 .into_iter()
-                .chain(exported);
+                .chain(exported)
+                .chain(applied.created.renamed(position).iter().copied());
             written.extend(own.filter(|position| seen.insert(*position)));
         }
         let mut system = of_objects(applied, &written)?;
@@ -386,7 +387,23 @@ pub(crate) fn custom_resources(applied: &Applied, systems: &[System]) -> Vec<Sys
     });
     let others =
         (0..applied.objects.len()).filter(|position| applied.created.get(*position).is_none());
-    let others = others.filter_map(|position| custom_resource(applied, position));
+    // Some operators create a custom resource of another one. The system of its owner has its members.
+    let is_delegated = |position: &usize| {
+        let identity = &applied.identities[*position];
+        let owner = &applied.value(*position)["metadata"]["ownerReferences"][0];
+        let text = |field: &str| owner[field].as_str().unwrap_or_default().to_owned();
+        operators::is_known(applied.objects[*position].group(), &identity.kind)
+            && !owner.is_null()
+            && known.contains(&ObjectRef {
+                api_version: text("apiVersion"),
+                kind: text("kind"),
+                namespace: identity.namespace.clone(),
+                name: Some(text("name")),
+            })
+    };
+    let others = others
+        .filter(|position| !is_delegated(position))
+        .filter_map(|position| custom_resource(applied, position));
     others
         .filter(|system| {
             system

@@ -79,12 +79,9 @@ pub(crate) fn diagnostic(
         leave_namespace_open(created);
     }
 
-    let identity = &applied.identities[judged];
-    let is_created_set = identity.kind == "StatefulSet" && applied.created.get(judged).is_some();
-
     Some(Diagnostic {
         policy: Cow::Borrowed(policy),
-        created_sets: Vec::from_iter(identity.name.clone().filter(|_| is_created_set)),
+        created_sets: applied.created.sets_of(judged),
         level: if finding.is_practice && !finding.is_enforced {
             Level::Warning
         } else {

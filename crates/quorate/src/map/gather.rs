@@ -45,7 +45,10 @@ pub(crate) fn add_rows(report: &mut Report, applied: &Applied, configured: &Conf
         .notes
         .iter()
         .filter(|note| note.kind == NoteKind::NotJudged && !doubts.contains(&note.message));
+    let sets = report.systems.iter().flat_map(|system| &system.sets);
+    let sets = sets.filter_map(|set| Some((set.namespace.clone(), set.name.clone()?)));
     let gatherer = Gatherer {
+        sets: sets.collect(),
         applied,
         configured,
         findings,
@@ -83,6 +86,8 @@ struct Gatherer<'a> {
     /// The findings and the faults, by the judged object.
     findings: HashMap<&'a ObjectRef, Vec<&'a Diagnostic>>,
     faults: &'a [Diagnostic],
+    /// The namespaces and the names of the StatefulSets of all systems.
+    sets: HashSet<(Option<String>, String)>,
     /// The notes that some rules did not run for an object.
     not_judged: HashMap<&'a ObjectRef, &'a Note>,
 }
@@ -236,7 +241,18 @@ impl Gatherer<'_> {
         };
 
         let refused = self.faults.iter().filter(is_needed);
-        own.flatten().copied().chain(refused).collect()
+        let own = own.flatten().copied();
+        own.filter(|finding| !self.is_about_another(system, finding))
+            .chain(refused)
+            .collect()
+    }
+
+    /// Returns whether a finding is only about another system of the same custom resource. One about a proxy counts for all.
+    fn is_about_another(&self, system: &System, finding: &Diagnostic) -> bool {
+        let namespace = system.sets.first().and_then(|set| set.namespace.as_ref());
+        let is_system = |name: &String| self.sets.contains(&(namespace.cloned(), name.clone()));
+        let names = &finding.created_sets;
+        !names.is_empty() && !system.has_set(names) && names.iter().all(is_system)
     }
 
     /// Returns the place of a statement about a workload. For an object that an operator creates, it is in the custom resource.

@@ -121,6 +121,12 @@ impl System {
         }
     }
 
+    /// Returns whether it has a StatefulSet with one of these names.
+    pub(crate) fn has_set(&self, names: &[String]) -> bool {
+        let mut own = self.sets.iter().filter_map(|set| set.name.as_ref());
+        own.any(|name| names.contains(name))
+    }
+
     /// Returns whether its members vote, or whether its name or its chart says that they may: `HelmRelease data/kafka`.
     pub(crate) fn may_vote(&self) -> bool {
         self.votes.unwrap_or_else(|| {

@@ -176,7 +176,7 @@ fn with_missing_step(advice: &str, harm: &Harm) -> Option<String> {
         _ if remedy.is_empty() => Some(format!("{advice}; but after this change alone, {reason}")),
         HarmKind::Pending => Some(format!("first {remedy}; then {advice}")),
         _ => Some(format!(
-            "{advice}; after this change alone, {reason}, so also {remedy}"
+            "{advice}; after this change alone, {reason}; a second change avoids that: {remedy}"
         )),
     }
 }

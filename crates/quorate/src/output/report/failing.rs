@@ -14,8 +14,8 @@ use crate::model::effect::Effect;
 use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
 use crate::model::system::System;
-use crate::output::report::text::{groups, listed, safe};
-use crate::output::report::title::{event, title};
+use crate::output::report::text::{groups, listed};
+use crate::output::report::title::{event, named};
 
 /// The most lines of the list, so that it fits on a screen together with the counts.
 const LINES: usize = 12;
@@ -51,10 +51,7 @@ impl<'a> SystemIndex<'a> {
         let mut systems: Vec<&System> = found.flatten().copied().collect();
 
         // Of the shards of a custom resource, the report keeps only one, so no system may have these sets.
-        let has_set = |system: &&System| {
-            let mut names = system.sets.iter().filter_map(|set| set.name.as_ref());
-            names.any(|name| finding.created_sets.contains(name))
-        };
+        let has_set = |system: &&System| system.has_set(&finding.created_sets);
         if systems.iter().any(has_set) {
             systems.retain(has_set);
         }
@@ -167,10 +164,6 @@ pub(super) fn write(
     });
     for alike in lines.iter().take(LINES) {
         let system = alike[0].system;
-        let kind = system
-            .system
-            .map(|_| title(system).kind + " ")
-            .unwrap_or_default();
         let environments = alike
             .iter()
             .filter_map(|failure| failure.system.environment.clone());
@@ -180,8 +173,8 @@ pub(super) fn write(
         };
         writeln!(
             out,
-            "  {kind}{}{environments}: {}",
-            safe(&system.name),
+            "  {}{environments}: {}",
+            named(system),
             alike[0].words()
         )?;
     }

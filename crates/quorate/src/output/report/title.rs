@@ -68,6 +68,23 @@ pub(super) fn title(system: &System) -> Title {
     }
 }
 
+/// Returns the name of a system with what it is: `ZooKeeper StatefulSet data/zk`, or `Cluster shop/db (PostgreSQL)`.
+pub(super) fn named(system: &System) -> String {
+    let (kind, name) = (title(system).kind, safe(&system.name));
+    // Only the groups of custom resources have a dot.
+    let first = system.objects.first().map(|part| &part.object);
+    let resource = first.filter(|object| object.api_version.contains('.'));
+
+    let is_evident = resource.is_some_and(|object| object.kind.eq_ignore_ascii_case(&kind));
+    if is_evident || system.system.is_none() {
+        safe(&system.name)
+    } else if resource.is_some() {
+        format!("{name} ({kind})")
+    } else {
+        format!("{kind} {name}")
+    }
+}
+
 /// Returns an event in words.
 pub(super) fn event(disruption: Disruption) -> &'static str {
     match disruption {

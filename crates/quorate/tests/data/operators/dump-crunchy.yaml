@@ -1,4 +1,4 @@
-# The real StatefulSet has a random name. The one of the model would count its pod a second time.
+# The real StatefulSet has a random name. That of the model stands for it, so its pod counts once.
 apiVersion: postgres-operator.crunchydata.com/v1beta1
 kind: PostgresCluster
 metadata: {name: shop}
