@@ -418,9 +418,10 @@ impl Checker {
         report.finish()
     }
 
-    /// Returns the name by which the configuration knows an environment: its title, unless a pattern matches only its full name.
+    /// Returns the name by which the configuration knows an environment: its title, unless more patterns match a longer name.
     fn configured_name(&self, environments: &Environments, inputs: &[usize]) -> Option<String> {
         let full = environments.name(inputs.iter().copied());
+        let long = environments.long_title(inputs.iter().copied());
         let title = environments.title(inputs.iter().copied());
 
         let matches = |name: &Option<String>| {
@@ -435,11 +436,11 @@ impl Checker {
                 .filter(|fact| fact.is_in(name.as_deref()));
             sizes.count() + facts.count()
         };
-        if matches(&full) > matches(&title) {
-            full
-        } else {
-            title
-        }
+        // Of equal ones, the last counts.
+        [full, long, title]
+            .into_iter()
+            .max_by_key(matches)
+            .flatten()
     }
 
     /// Returns the systems and the findings of one environment, with the map if it is wanted.

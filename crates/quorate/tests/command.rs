@@ -618,6 +618,28 @@ fn the_last_screen_names_the_systems_that_fail_and_a_repeated_finding_stands_onc
 }
 
 #[test]
+fn many_workloads_that_are_not_recognised_share_their_lines() {
+    let set = |number| {
+        let set = members(2).replace("zookeeper", "example/web");
+        set.replace("zk", &format!("web{number}"))
+    };
+    let text = told(&(0..12).map(set).collect::<Vec<_>>().join("---\n"));
+
+    let lines: Vec<&str> = text.lines().take(5).collect();
+    assert_eq!(
+        lines[0],
+        "warnings about workloads that are not recognised (-v shows the fixes):"
+    );
+    let names = " and 11 more: StatefulSet web0, StatefulSet web1 and 10 more: ";
+    assert!(
+        lines[1].contains(names) && lines[1].contains("missing-budget"),
+        "{text}"
+    );
+    assert_eq!(lines[2..4], ["", "good practice (-v shows the fixes):"]);
+    assert!(lines[4].contains(names), "{text}");
+}
+
+#[test]
 fn the_closing_hint_explains_an_error() {
     let warning = "apiVersion: v1\nkind: Pod\nkind: Service\nmetadata: { name: s }\n";
     let error = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: b }\n";

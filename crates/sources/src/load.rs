@@ -69,12 +69,11 @@ impl Loader<'_> {
             loaded
         };
         // Large kustomizations lie side by side, and one thread would take them all.
-        inputs
-            .par_iter()
-            .with_max_len(1)
-            .enumerate()
-            .map(load)
-            .collect()
+        let each = inputs.par_iter().with_max_len(1).enumerate().map(load);
+        let mut loaded: Vec<Loaded> = each.collect();
+
+        fleet::load::apply_git_repos(inputs, &mut loaded, self.render);
+        loaded
     }
 
     fn load_one(&self, position: usize, input: &Input) -> Loaded {

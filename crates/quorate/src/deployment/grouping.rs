@@ -13,21 +13,15 @@ use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
 use policy::ObjectRef;
-use sources::{Content, ENDINGS, Input, Object, absolute, environment};
+use sources::{Content, Input, Object, absolute, environment};
 use workload::kind::{pod_paths, split_api_version};
+
+use crate::deployment::titles::{self, BASES, GROUPS, Word, words};
 
 /// The most objects that environments may add by being judged together with what they share.
 const MAX_SHARED: usize = 50_000;
 /// The most environments that share anything.
 const MAX_ENVIRONMENTS: usize = 1000;
-
-/// The most words in a part of a path that can have a name.
-const MAX_WORDS: usize = 12;
-
-/// Folders and files with what all environments start from. Their names are no environments.
-const BASES: [&str; 3] = ["base", "common", "shared"];
-/// Folders that have a folder for each environment.
-const GROUPS: [&str; 4] = ["clusters", "environments", "envs", "overlays"];
 
 /// The inputs of an environment, in the order of their paths.
 pub(crate) type InputSet = Vec<usize>;
@@ -39,7 +33,7 @@ pub(crate) struct Environments {
     /// The names of inputs that do not belong to all environments.
     names: HashMap<usize, Names>,
     /// The same names as reports show them.
-    titles: HashMap<usize, Vec<String>>,
+    titles: HashMap<usize, Vec<Word>>,
 }
 
 /// The names of a file, each on its axis.
@@ -70,7 +64,8 @@ impl Environments {
         // The result of a kustomization or a chart is complete.
         let mut all: Vec<InputSet> = rendered.iter().map(|input| vec![*input]).collect();
         let files = files(rendered, inputs, contents);
-        for (file, mut own) in files.iter().zip(name(&files)) {
+        let mut as_variant = HashMap::new();
+        for (file, mut own) in files.iter().zip(name(&files, &mut as_variant)) {
             if let (true, Some(name)) =
                 (own.is_empty(), overlay(Path::new(&inputs[file.input].name)))
             {
@@ -79,7 +74,7 @@ impl Environments {
             names.insert(file.input, own);
         }
         let files = self::files(plain, inputs, contents);
-        let own = name(&files);
+        let own = name(&files, &mut as_variant);
         let members: Vec<(&File, &Names)> = files.iter().zip(&own).collect();
         let first = all.len();
         combine(&members, 0, &mut all);
@@ -97,8 +92,20 @@ impl Environments {
             let declared = contents[*input]
                 .first()
                 .and_then(|object| environment(object));
-            let title = || title(&inputs[*input].name, is_rendered(input), names);
-            (*input, declared.map_or_else(title, |name| vec![name]))
+            let title = || {
+                let own = as_variant.get(input).map_or(&[][..], Vec::as_slice);
+                let names: Vec<&String> = names.values().collect();
+                titles::of(&inputs[*input].name, is_rendered(input), &names, own)
+            };
+            (
+                *input,
+                declared.map_or_else(title, |text| {
+                    vec![Word {
+                        text,
+                        is_shown: true,
+                    }]
+                }),
+            )
         });
         let titles = titles.collect();
         Self { all, names, titles }
@@ -106,13 +113,13 @@ impl Environments {
 
     /// Returns the name of their environment in reports. It has only words that the owner has chosen for it.
     pub(crate) fn title(&self, inputs: impl Iterator<Item = usize>) -> Option<String> {
-        let mut words: Vec<&str> = Vec::new();
-        for word in inputs.filter_map(|input| self.titles.get(&input)).flatten() {
-            if !words.contains(&word.as_str()) {
-                words.push(word);
-            }
-        }
-        (!words.is_empty()).then(|| words.join("/"))
+        let words = inputs.filter_map(|input| self.titles.get(&input)).flatten();
+        titles::joined(words.filter(|word| word.is_shown))
+    }
+
+    /// Returns the same with the other names in their paths.
+    pub(crate) fn long_title(&self, inputs: impl Iterator<Item = usize>) -> Option<String> {
+        titles::joined(inputs.filter_map(|input| self.titles.get(&input)).flatten())
     }
 
     /// Returns the name of the environment that these inputs belong to; `None` if they belong to all.
@@ -128,40 +135,6 @@ impl Environments {
             .collect();
         (!names.is_empty()).then(|| names.join("/"))
     }
-}
-
-/// Returns the names of an input in the order of its path, together with folders such as `prod` in `clusters/prod`.
-///
-/// A name in the middle of a longer one is left out: `eu` in `db-eu-copy.yaml` rarely means an environment.
-fn title(input: &str, is_folder: bool, names: &Names) -> Vec<String> {
-    let path = sources::relative(&absolute(Path::new(".")), &absolute(Path::new(input)));
-    let parts: Vec<&str> = path.iter().filter_map(|part| part.to_str()).collect();
-
-    let mut title: Vec<String> = Vec::new();
-    for (index, part) in parts.iter().enumerate() {
-        let is_in_group = index > 0
-            && GROUPS.contains(&parts[index - 1])
-            && (is_folder || index + 1 < parts.len());
-        if is_in_group && !BASES.contains(part) {
-            title.push((*part).to_owned());
-            continue;
-        }
-
-        let own = words(part).join("-");
-        let is_at_an_end = |name: &&String| {
-            *name == part
-                || format!("{own}-").starts_with(&format!("{name}-"))
-                || own.ends_with(&format!("-{name}"))
-        };
-        title.extend(
-            names
-                .values()
-                .filter(|name| !name.is_empty())
-                .filter(is_at_an_end)
-                .cloned(),
-        );
-    }
-    title
 }
 
 /// Returns the name of a folder in one that has a folder for each environment.
@@ -254,8 +227,8 @@ fn key(object: &Object) -> Option<ObjectKey<'_>> {
         .map(|name| (group, kind.as_str(), namespace, name))
 }
 
-/// Returns the names of each file.
-fn name(files: &[File<'_>]) -> Vec<Names> {
+/// Returns the names of each file. `as_variant` gets those that tell an input from its variants.
+fn name(files: &[File<'_>], as_variant: &mut HashMap<usize, Vec<String>>) -> Vec<Names> {
     let mut definers: BTreeMap<ObjectKey, Vec<usize>> = BTreeMap::new();
     for (position, file) in files
         .iter()
@@ -277,6 +250,16 @@ fn name(files: &[File<'_>]) -> Vec<Names> {
     for variants in variants {
         let is_part = |position: &usize| is_part(*position, files, &definers);
         naming.tell_apart(files, variants, 0, &is_part);
+    }
+    for (file, own) in files
+        .iter()
+        .zip(&naming.own)
+        .filter(|(_, own)| !own.is_empty())
+    {
+        as_variant.insert(
+            file.input,
+            own.iter().map(|(_, name)| name.clone()).collect(),
+        );
     }
     (0..files.len())
         .map(|position| naming.names(position, &files[position].path))
@@ -415,19 +398,6 @@ impl Naming {
         }
         names
     }
-}
-
-/// Returns the words in a part of a path, without the ending of a file.
-fn words(part: &str) -> Vec<String> {
-    let part = ENDINGS
-        .iter()
-        .find_map(|ending| part.strip_suffix(ending)?.strip_suffix('.'))
-        .unwrap_or(part);
-    let words = part
-        .split(|character: char| !character.is_alphanumeric())
-        .filter(|word| !word.is_empty());
-    // A name has few words. More would take long to compare.
-    words.take(MAX_WORDS).map(str::to_lowercase).collect()
 }
 
 /// Returns the words in which each of these parts of paths differs from the others. The name of a base is empty.
@@ -839,22 +809,6 @@ mod tests {
                 "{layout}: the order of the arguments does not matter"
             );
         }
-    }
-
-    #[test]
-    fn a_title_follows_the_path() {
-        let title = |path: &str, names: &[&str]| {
-            let names = names
-                .iter()
-                .map(|name| (*name).to_owned())
-                .enumerate()
-                .collect();
-            title(path, false, &names).join("/")
-        };
-        assert_eq!(title("aws/small/zk.yaml", &["small", "aws"]), "aws/small");
-        assert_eq!(title("clusters/north-1/apps.yaml", &[]), "north-1");
-        assert_eq!(title("db/zk-prod.yaml", &["prod"]), "prod");
-        assert_eq!(title("db/old-maps-db.yaml", &["maps"]), "");
     }
 
     #[test]

@@ -13,3 +13,4 @@ pub(crate) mod placeholder;
 pub(crate) mod scope;
 mod selectors;
 pub(crate) mod systems;
+mod titles;

@@ -119,14 +119,17 @@ pub(crate) fn merge(
         }
         for mut system in own.systems {
             let cluster = system.environment.take();
-            system.environment = environments.title(system.inputs());
-            if let Some(cluster) = cluster {
-                let path = system.environment.iter().chain([&cluster]);
-                system.environment = Some(path.cloned().collect::<Vec<_>>().join("/"));
-            }
+            let in_cluster = |title: Option<String>| match (title, &cluster) {
+                (Some(title), Some(cluster)) => Some(format!("{title}/{cluster}")),
+                (title, cluster) => title.or_else(|| cluster.clone()),
+            };
+            // Two environments can have the same title.
+            system.environment = in_cluster(environments.long_title(system.inputs()));
             let (first, position) = *systems
                 .entry(system.identity())
                 .or_insert((environment, report.systems.len()));
+            system.environment = in_cluster(environments.title(system.inputs()));
+
             match report.systems.get_mut(position) {
                 None => report.systems.push(system),
                 // The shards of one custom resource are one system, which has the worst result of any.

@@ -129,21 +129,25 @@ impl System {
 
     /// Returns whether its members vote, or whether its name or its chart says that they may: `HelmRelease data/kafka`.
     pub(crate) fn may_vote(&self) -> bool {
-        self.votes.unwrap_or_else(|| {
-            let text = [Some(&self.name), self.chart.as_ref()]
-                .into_iter()
-                .flatten()
-                .map(|name| name.to_lowercase());
-            let text: Vec<String> = text.collect();
-            let has = |word: &str| text.iter().any(|text| text.contains(word));
-            let voting = SYSTEMS
-                .iter()
-                .filter(|system| system.model == Model::Majority);
-            // Many names have a second part, as in `redis-cluster`.
-            voting
-                .filter_map(|system| system.id.split('-').next())
-                .any(|word| word.len() > 2 && has(word))
-        })
+        self.votes
+            .unwrap_or_else(|| self.is_named_like(|system| system.model == Model::Majority))
+    }
+
+    /// Returns whether its name or its chart is that of a system in the catalogue.
+    pub(crate) fn has_known_name(&self) -> bool {
+        self.is_named_like(|_| true)
+    }
+
+    fn is_named_like(&self, is_wanted: fn(&catalogue::System) -> bool) -> bool {
+        let texts = [Some(&self.name), self.chart.as_ref()]
+            .into_iter()
+            .flatten();
+        let texts: Vec<String> = texts.map(|name| name.to_lowercase()).collect();
+
+        // Many names have a second part, as in `redis-cluster`.
+        let wanted = SYSTEMS.iter().filter(|system| is_wanted(system));
+        let mut words = wanted.filter_map(|system| system.id.split('-').next());
+        words.any(|word| word.len() > 2 && texts.iter().any(|text| text.contains(word)))
     }
 
     /// Returns how many members must run for it to take writes, if that is known.

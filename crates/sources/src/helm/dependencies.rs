@@ -29,6 +29,8 @@ pub(crate) struct Dependency {
     declared: Value,
     /// Its folder, if it is not packed.
     pub(crate) folder: Option<PathBuf>,
+    /// Its file, if it lies packed in the folder `charts`.
+    pub(crate) packed: Option<PathBuf>,
     /// Whether it lies in the folder `charts`.
     is_vendored: bool,
 }
@@ -75,6 +77,7 @@ pub(crate) fn of(folder: &Path) -> Vec<Dependency> {
                     Some(inside) => inside.folder.clone(),
                     None => beside.map(|path| folder.join(path)),
                 },
+                packed: inside.and_then(|inside| inside.packed.clone()),
                 is_vendored: inside.is_some(),
                 declared: declared.clone(),
                 chart,
@@ -113,6 +116,7 @@ fn vendored(path: PathBuf) -> Option<Dependency> {
             ..ChartName::default()
         },
         declared: Value::Null,
+        packed: path.is_file().then(|| path.clone()),
         folder: path.is_dir().then_some(path),
         is_vendored: true,
     })

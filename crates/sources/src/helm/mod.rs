@@ -5,5 +5,6 @@ pub(crate) mod charts;
 pub(crate) mod contents;
 pub(crate) mod dependencies;
 pub(crate) mod fetch;
+pub(crate) mod renderings;
 pub(crate) mod template;
 pub(crate) mod version;

@@ -36,7 +36,7 @@ pub(crate) fn is_part(path: &Path) -> bool {
 }
 
 /// The settings of a release besides its values.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is an independent switch of a deployer"

@@ -54,7 +54,7 @@ pub(crate) fn load_below(
     };
 
     let mut loaded = Loaded::not_rendered(position, input, &reason);
-    if let Some((text, files)) = build_partly(folder, options) {
+    if let Some((text, files)) = build_partly(folder, root, options) {
         // The first note already says that the result is not complete.
         loaded.append(Loaded {
             notes: Vec::new(),
@@ -91,6 +91,13 @@ pub(crate) fn build_from(
     let (folder, is_edited) = (top.folder().to_owned(), top.edited.is_some());
     let layers = layers_of(top);
     if let Some(reason) = layers.iter().find_map(|layer| layer.missing(given)) {
+        if reason.cause == Cause::MissingFile {
+            let advice = "if a script creates it, run that script first";
+            return Err(Reason::new(
+                reason.cause,
+                format!("{}; {advice}", reason.text),
+            ));
+        }
         let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
         let flag = if has_charts { "--enable-helm " } else { "" };
         return Err(reason.with_command(&format!("kustomize build {flag}{}", given.display())));
@@ -167,7 +174,8 @@ fn build_copy(
 ) -> Result<Built, Reason> {
     let command = format!("kustomize build --enable-helm {}", given.display());
     let top = layers.first().ok_or("it is no kustomization")?;
-    if !is_inside(root, layers) {
+    // Kustomize must be allowed to read any file of a copy. It could itself read those beside each kustomization.
+    if !is_inside(root, layers) && !layers.iter().all(reads_own_files) {
         let reason = Reason::from("it refers to files outside of its repository");
         return Err(reason.with_command(&command));
     }
@@ -213,38 +221,23 @@ pub(crate) fn wanted(folder: &Path, charts: &Charts) -> Vec<ChartName> {
 }
 
 /// Builds the parts of a kustomization that can be built although the whole cannot.
-fn build_partly(given: &Path, options: &RenderOptions) -> Option<(Vec<u8>, BuiltFrom)> {
+fn build_partly(given: &Path, root: Option<&Path>, options: &RenderOptions) -> Option<Built> {
     let folder = fs::canonicalize(given).ok()?;
-    let layers = layers(&folder);
-    let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
-    if has_charts && layers.iter().all(|layer| layer.missing(given).is_none()) {
-        return build_copy(given, &layers, repository(&folder), options, true).ok();
-    }
-    // The copies lie elsewhere, so kustomize must be allowed to read any file. It could itself read those beside each kustomization.
-    let is_own = |layer: &Kustomization| {
-        let own = layer.file.parent();
-        layer
-            .parts()
-            .iter()
-            .all(|part| part.is_dir() || own.is_some_and(|own| part.starts_with(own)))
-    };
-    let (reads_all, are_own) = (
-        is_inside(repository(&folder), &layers),
-        layers.iter().all(is_own),
-    );
+    let mut layers = layers(&folder);
     // If kustomize itself refuses it, the author's intention is not known.
     layers.iter().find_map(|layer| layer.obstacle(given))?;
-    let scratch = tempfile::tempdir().ok()?;
-    let around = fs::canonicalize(scratch.path()).ok()?;
-    let kustomization =
-        partial::without_obstacles(&folder, &around).filter(|_| reads_all || are_own)?;
-    fs::write(around.join(FILES[0]), kustomization.to_string()).ok()?;
-    let text = built_in::build(&around, true, &around, options.custom_resources)
-        .or_else(|| run_kustomize(&around, kustomization, true).ok())?;
-    Some((
-        text,
-        BuiltFrom::new(given, &folder, around, &layers).partial(true),
-    ))
+
+    let has_all_workloads = partial::lacks_only_secrets(&layers);
+    partial::remove_obstacles(&mut layers)?;
+    let root = root.unwrap_or_else(|| repository(&folder));
+    let (text, files) = build_copy(given, &layers, root, options, true).ok()?;
+    Some((text, files.partial(!has_all_workloads)))
+}
+
+/// Returns whether all files that a kustomization names lie in its own folder.
+fn reads_own_files(layer: &Kustomization) -> bool {
+    let mut files = layer.files().into_iter();
+    files.all(|file| fs::canonicalize(file).is_ok_and(|real| real.starts_with(layer.folder())))
 }
 
 /// Returns whether all files that these kustomizations name lie below `root`, so that kustomize may read them.

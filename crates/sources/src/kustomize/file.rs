@@ -83,7 +83,7 @@ impl Kustomization {
     }
 
     /// Returns the files and folders that it refers to, as written.
-    fn references(&self) -> Vec<&str> {
+    pub(crate) fn references(&self) -> Vec<&str> {
         const PATHS: [&str; 9] = [
             "resources",
             "bases",
@@ -108,21 +108,8 @@ impl Kustomization {
         let generators = ["configMapGenerator", "secretGenerator"]
             .into_iter()
             .flat_map(|key| self.list(key));
-        let inputs = generators.flat_map(|generator| {
-            let lists = ["files", "envs"]
-                .into_iter()
-                .flat_map(|key| list(generator, key));
-            lists.chain(generator.get("env")).filter_map(Value::as_str)
-        });
-        // `key=path` gives the entry of a ConfigMap another name.
-        let inputs = inputs.map(|input| input.split_once('=').map_or(input, |(_, path)| path));
-        let values = self.list("helmCharts").iter().flat_map(|chart| {
-            let more = list(chart, "additionalValuesFiles")
-                .iter()
-                .filter_map(Value::as_str);
-            more.chain(chart.get("valuesFile").and_then(Value::as_str))
-                .filter(|file| !file.is_empty())
-        });
+        let inputs = generators.flat_map(generator_files);
+        let values = self.list("helmCharts").iter().flat_map(chart_files);
         plain
             .chain(objects)
             .chain(inputs)
@@ -284,6 +271,25 @@ fn list<'a>(value: &'a Value, key: &str) -> &'a [Value] {
         .get(key)
         .and_then(Value::as_array)
         .map_or(&[], Vec::as_slice)
+}
+
+/// Returns the files that an item of `configMapGenerator` or `secretGenerator` reads.
+pub(crate) fn generator_files(item: &Value) -> impl Iterator<Item = &str> {
+    let lists = ["files", "envs"]
+        .into_iter()
+        .flat_map(|key| list(item, key));
+    let files = lists.chain(item.get("env")).filter_map(Value::as_str);
+    // `key=path` gives the entry another name.
+    files.map(|file| file.split_once('=').map_or(file, |(_, path)| path))
+}
+
+/// Returns the files of values of an item of `helmCharts`.
+pub(crate) fn chart_files(chart: &Value) -> impl Iterator<Item = &str> {
+    let files = list(chart, "additionalValuesFiles").iter();
+    let files = files
+        .chain(chart.get("valuesFile"))
+        .filter_map(Value::as_str);
+    files.filter(|file| !file.is_empty())
 }
 
 /// Returns whether kustomize could take the path for an address, even if a file of this name exists.

@@ -123,7 +123,7 @@ fn render(
     }
     let local = layer
         .local_chart(chart)
-        .filter(|chart| chart.starts_with(repository));
+        .filter(|chart| chart.starts_with(repository) || chart.starts_with(folder));
     let source = if let Some(local) = local {
         dependencies::complete(&local, &scratch.path().join("chart"), charts)
             .map_err(Failure::Missing)?
@@ -163,7 +163,11 @@ fn render(
         .into_iter()
         .flatten();
     values.extend(more.filter_map(Value::as_str).map(|file| folder.join(file)));
-    let mut arguments: Vec<OsString> = vec!["--skip-tests".into()];
+    let mut arguments: Vec<OsString> = Vec::new();
+    // Otherwise the pods of tests are resources, and a patch may name them.
+    if chart["skipTests"] == true {
+        arguments.push("--skip-tests".into());
+    }
     let fields = [chart, layer.value(), root.value()];
     if let Some(namespace) = fields.iter().find_map(|value| {
         value

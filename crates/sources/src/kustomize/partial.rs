@@ -1,136 +1,156 @@
 //! Leaves out the parts of a kustomization that cannot be built, such as a remote base or a file with secrets.
 
+use std::collections::HashSet;
 use std::fs;
 use std::path::Path;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
-use crate::kustomize::file::{FILES, Kustomization, is_remote};
+use crate::kustomize::file::{Kustomization, chart_files, generator_files, is_remote};
+use crate::model::json::{is_set, plain};
 use crate::model::paths::relative;
 
-/// The fields that need no file.
-const PLAIN: [&str; 12] = [
-    "apiVersion",
-    "kind",
-    "metadata",
-    "namespace",
-    "namePrefix",
-    "nameSuffix",
-    "commonLabels",
-    "labels",
-    "commonAnnotations",
-    "images",
-    "replicas",
-    "sortOptions",
-];
-/// The fields that only add objects, or that say how.
-const ADDS: [&str; 9] = [
-    "resources",
-    "bases",
-    "configMapGenerator",
-    "secretGenerator",
-    "generatorOptions",
-    "generators",
-    "helmCharts",
-    "helmGlobals",
-    "buildMetadata",
-];
-const PATCHES: [&str; 3] = ["patchesStrategicMerge", "patches", "patchesJson6902"];
+/// The fields that generate objects from files.
+const GENERATORS: [&str; 2] = ["configMapGenerator", "secretGenerator"];
 
-/// The most kustomizations inside each other.
-const DEPTH: usize = 16;
-
-/// Returns the kustomization in a folder without the resources that cannot be had. It belongs into the folder `copy`.
+/// Edits kustomizations so that they name only files that are here, and need none of the absent objects.
 ///
-/// `None`: nothing remains, or a part is missing that could change the other objects.
-pub(crate) fn without_obstacles(folder: &Path, copy: &Path) -> Option<Value> {
-    reduce(folder, copy, DEPTH)
-        .filter(|reduced| reduced.get("resources").is_some() || reduced.get("components").is_some())
-}
+/// `None`: a part is missing that could change the other objects, such as a patch or a component.
+pub(crate) fn remove_obstacles(layers: &mut [Kustomization]) -> Option<()> {
+    let absent = GENERATORS.map(|field| absent_names(layers, field));
 
-fn reduce(folder: &Path, copy: &Path, depth: usize) -> Option<Value> {
-    let kustomization = Kustomization::read(folder).filter(|_| depth > 0)?;
-    let mut reduced = Map::new();
-    for (key, value) in kustomization.value().as_object()? {
-        if PLAIN.contains(&key.as_str()) {
-            reduced.insert(key.clone(), value.clone());
-        } else if !ADDS.contains(&key.as_str())
-            && !PATCHES.contains(&key.as_str())
-            && key != "components"
-        {
+    for layer in layers {
+        let mut value = Some(layer.value().clone()).filter(Value::is_object)?;
+        for (field, absent) in GENERATORS.iter().zip(&absent) {
+            let items = layer.list(field).iter();
+            let items = items.filter(|item| !absent.contains(&plain(&item["name"])));
+            value[field] = items.cloned().collect();
+        }
+
+        let charts = layer.list("helmCharts").iter();
+        let charts = charts.filter(|chart| chart_files(chart).all(|file| is_here(layer, file)));
+        value["helmCharts"] = charts.cloned().collect();
+        let (generators, plugins) = (layer.list("generators").iter(), layer.generators());
+        value["generators"] = generators
+            .filter(|generator| !plugins.contains(generator))
+            .cloned()
+            .collect();
+
+        value["patches"] = patches(layer)?.into();
+        value["patchesJson6902"] = operations(layer).into();
+        value["components"] = existing(layer, "components").collect::<Option<_>>()?;
+
+        let unwanted = [
+            "bases",
+            "buildMetadata",
+            "helmChartInflationGenerator",
+            "patchesStrategicMerge",
+            "replicas",
+            "sortOptions",
+        ];
+        let fields = value.as_object_mut()?;
+        fields.retain(|field, value| is_set(value) && !unwanted.contains(&field.as_str()));
+        // Kustomize refuses a kustomization without any field, but not an empty list.
+        let resources = existing(layer, "resources").chain(existing(layer, "bases"));
+        value["resources"] = resources.flatten().collect();
+
+        layer.edited = Some(value);
+        if layer.missing(layer.folder()).is_some() {
             return None;
         }
     }
-    for (key, into) in [
-        ("resources", "resources"),
-        ("bases", "resources"),
-        ("components", "components"),
-    ] {
-        let mut parts = Vec::new();
-        for (index, path) in kustomization
-            .list(key)
-            .iter()
-            .filter_map(Value::as_str)
-            .enumerate()
-        {
-            let real = fs::canonicalize(folder.join(path))
-                .ok()
-                .filter(|_| !is_remote(path));
-            match real {
-                Some(file) if file.is_file() => parts.push(relative(copy, &file)),
-                Some(part) => {
-                    let own = copy.join(format!("{key}-{index}"));
-                    fs::create_dir_all(&own).ok()?;
-                    let part = reduce(&part, &own, depth - 1)?;
-                    // Kustomize refuses an empty kustomization.
-                    if key == "components" || part.get("resources").is_some() {
-                        fs::write(own.join(FILES[0]), part.to_string()).ok()?;
-                        parts.push(relative(copy, &own));
-                    }
-                }
-                None if key == "components" => return None,
-                None => {}
-            }
-        }
-        if !parts.is_empty() {
-            let all = reduced
-                .entry(into)
-                .or_insert_with(|| json!([]))
-                .as_array_mut()?;
-            all.extend(parts.into_iter().map(|part| json!(part)));
-        }
-    }
-    let patches = PATCHES
-        .iter()
-        .flat_map(|key| kustomization.list(key))
-        .map(|patch| with_text(folder, patch));
-    let patches: Vec<Value> = patches.collect::<Option<Vec<_>>>()?.concat();
-    if !patches.is_empty() {
-        reduced.insert("patches".to_owned(), patches.into());
-    }
-    Some(reduced.into())
+    Some(())
 }
 
-/// Returns a patch with its text instead of its file, and with a target. Without one,
-/// kustomize refuses a patch of an absent object. `None`: the file is missing.
-fn with_text(folder: &Path, patch: &Value) -> Option<Vec<Value>> {
-    let text = match patch.get("patch").and_then(Value::as_str) {
+/// Returns whether kustomizations lack nothing but the files of Secrets. Most repositories keep those out of Git.
+pub(crate) fn lacks_only_secrets(layers: &[Kustomization]) -> bool {
+    layers.iter().all(|layer| {
+        let secrets = layer.list("secretGenerator").iter();
+        let secrets: Vec<&str> = secrets.flat_map(generator_files).collect();
+        let mut files = layer.references().into_iter();
+
+        layer.charts().is_empty()
+            && layer.generators().is_empty()
+            && layer.list("helmChartInflationGenerator").is_empty()
+            && files.all(|file| is_here(layer, file) || secrets.contains(&file))
+    })
+}
+
+fn is_here(layer: &Kustomization, path: &str) -> bool {
+    !is_remote(path) && layer.folder().join(path).exists()
+}
+
+/// Returns each path in a list, or `None` in place of an absent one. A copy has no links, so the path of a folder is its real one.
+fn existing(layer: &Kustomization, field: &str) -> impl Iterator<Item = Option<Value>> {
+    layer.list(field).iter().map(|item| {
+        let path = item.as_str().filter(|path| is_here(layer, path))?;
+        let real = fs::canonicalize(layer.folder().join(path)).ok()?;
+        Some(if real.is_dir() {
+            json!(relative(layer.folder(), &real))
+        } else {
+            item.clone()
+        })
+    })
+}
+
+/// Returns the names of the generated objects that lack a file, or that only change an object from elsewhere.
+fn absent_names(layers: &[Kustomization], field: &str) -> HashSet<String> {
+    let (mut absent, mut created, mut changed) = (HashSet::new(), HashSet::new(), HashSet::new());
+    for layer in layers {
+        for item in layer.list(field) {
+            let names = if !generator_files(item).all(|file| is_here(layer, file)) {
+                &mut absent
+            } else if matches!(item["behavior"].as_str(), Some("merge" | "replace")) {
+                &mut changed
+            } else {
+                &mut created
+            };
+            names.insert(plain(&item["name"]));
+        }
+    }
+    absent.extend(changed.difference(&created).cloned());
+    absent
+}
+
+/// Returns the items of `patchesStrategicMerge` and `patches`, each with a target.
+fn patches(layer: &Kustomization) -> Option<Vec<Value>> {
+    let patches = ["patchesStrategicMerge", "patches"].iter();
+    let patches = patches.flat_map(|field| layer.list(field));
+    let patches = patches.map(|patch| with_target(layer.folder(), patch));
+    Some(patches.collect::<Option<Vec<_>>>()?.concat())
+}
+
+/// Returns the items of `patchesJson6902`, and those of `replicas` in the same form. Kustomize refuses the replicas of an absent object.
+fn operations(layer: &Kustomization) -> Vec<Value> {
+    let replicas = layer.list("replicas").iter().map(|item| {
+        let kinds = "Deployment|ReplicaSet|ReplicationController|StatefulSet";
+        let patch = json!([{ "op": "add", "path": "/spec/replicas", "value": item["count"] }]);
+        json!({ "target": { "kind": kinds, "name": item["name"] }, "patch": patch.to_string() })
+    });
+    let own = layer.list("patchesJson6902").iter().cloned();
+    own.chain(replicas).collect()
+}
+
+/// Returns a patch with a target. Without one, kustomize refuses a patch of an absent object. `None`: its file is missing.
+fn with_target(folder: &Path, patch: &Value) -> Option<Vec<Value>> {
+    if is_set(&patch["target"]) {
+        return Some(vec![patch.clone()]);
+    }
+    let text = match patch["patch"].as_str() {
         Some(text) => text.to_owned(),
         None => match patch.get("path").unwrap_or(patch).as_str()? {
             text if text.contains('\n') => text.to_owned(),
             file => fs::read_to_string(folder.join(file)).ok()?,
         },
     };
-    if let Some(target) = patch.get("target") {
-        let options = patch.get("options").cloned().unwrap_or_else(|| json!({}));
-        return Some(vec![
-            json!({ "patch": text, "target": target, "options": options }),
-        ]);
-    }
+
     let documents = manifest::parse("", text.as_bytes()).documents.into_iter();
     let patch = |document: manifest::Document| {
-        let patch = document.value;
-        let target = json!({ "kind": patch.get("kind"), "name": patch.pointer("/metadata/name") });
+        let (patch, metadata) = (&document.value, &document.value["metadata"]);
+        let mut target = json!({ "kind": patch["kind"], "name": metadata["name"] });
+        if is_set(&metadata["namespace"]) {
+            target["namespace"] = metadata["namespace"].clone();
+        }
         json!({ "patch": patch.to_string(), "target": target })
     };
     Some(documents.map(patch).collect())

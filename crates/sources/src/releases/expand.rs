@@ -1,7 +1,6 @@
 //! Renders the releases that objects declare, and then those that these releases install.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
-use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -13,6 +12,7 @@ use serde_json::Value;
 
 use crate::helm::charts::{ChartName, Charts, unpack};
 use crate::helm::dependencies;
+use crate::helm::renderings::{HelmValues, Rendering, Renderings};
 use crate::helm::template::{self, HelmOptions};
 use crate::kustomize::build::RenderOptions;
 use crate::model::input::Input;
@@ -48,6 +48,7 @@ fn reader_of(object: &Object) -> Option<ReadDeployer> {
         ("argoproj.io", "Application") => argo::application::read,
         ("argoproj.io", "ApplicationSet") => argo::application_set::read,
         ("helm.cattle.io", "HelmChart") => k3s::read,
+        fleet::git_repo::KIND => fleet::git_repo::read,
         (configured::GROUP, configured::KIND) => configured::release,
         (configured::GROUP, configured::BUNDLE) if object.deploys.get().is_none() => {
             fleet::chart::release
@@ -59,7 +60,12 @@ fn reader_of(object: &Object) -> Option<ReadDeployer> {
 /// Returns whether an object can deploy folders of the repository.
 fn deploys_folders(object: &Object) -> bool {
     reader_of(object).is_some()
-        && ["argoproj.io", "kustomize.toolkit.fluxcd.io"].contains(&object.group())
+        && [
+            "argoproj.io",
+            "fleet.cattle.io",
+            "kustomize.toolkit.fluxcd.io",
+        ]
+        .contains(&object.group())
 }
 
 /// Returns the folders that an object deploys. Its failures are reported together with its releases.
@@ -94,6 +100,7 @@ pub(crate) struct Releases<'a> {
     /// The folders of dependencies that were rendered with the values of a chart that fails.
     used_as_dependencies: Mutex<Vec<PathBuf>>,
     installations: Vec<Installation>,
+    renderings: Renderings,
 }
 
 /// The charts that the inputs name.
@@ -160,6 +167,7 @@ impl<'a> Releases<'a> {
             ranks: Ranks::default(),
             used_as_dependencies: Mutex::default(),
             installations: Vec::new(),
+            renderings: Renderings::default(),
         }
     }
 
@@ -306,6 +314,7 @@ impl<'a> Releases<'a> {
                 Some((self.deploy(object.input, deployed), object))
             };
             let deployments: Vec<_> = next.into_par_iter().filter_map(deploy).collect();
+            self.renderings = Renderings::default();
 
             next = Vec::new();
             for (deployment, deployer) in deployments {
@@ -484,6 +493,10 @@ impl<'a> Releases<'a> {
     ) -> Option<Reason> {
         let defaults = match &release.chart {
             Chart::Folder(folder, _) => json::read(&folder.join("values.yaml")),
+            Chart::Vendored(file, _) => {
+                let text = unpack(file).remove("values.yaml");
+                text.and_then(|text| json::parse(&text)).unwrap_or_default()
+            }
             Chart::Named(wanted) => {
                 let text = unpack(&self.charts.find(wanted)?.file).remove("values.yaml");
                 text.and_then(|text| json::parse(&text)).unwrap_or_default()
@@ -551,38 +564,48 @@ impl<'a> Releases<'a> {
                 files = unpack(&packed.file);
                 (packed.file, wanted.name.clone())
             }
+            Chart::Vendored(file, shown) => {
+                files = unpack(file);
+                (file.clone(), shown.clone())
+            }
         };
-        let mut arguments: Vec<OsString> =
-            vec![format!("--namespace={}", release.namespace).into()];
-        for (number, values) in release.values.iter().enumerate() {
-            match &values.given {
-                Given::File(text) => {
-                    let file = scratch.path().join(format!("{number}.yaml"));
-                    fs::write(&file, text).map_err(io)?;
-                    arguments.extend(["--values".into(), file.into()]);
-                }
+        let mut values = Vec::new();
+        for own in &release.values {
+            match &own.given {
+                Given::File(text) => values.push(HelmValues::File(text.clone())),
                 Given::Packed(wanted) => {
-                    for (index, text) in wanted.texts(&files)?.into_iter().enumerate() {
-                        let file = scratch.path().join(format!("{number}-{index}.yaml"));
-                        fs::write(&file, text).map_err(io)?;
-                        arguments.extend(["--values".into(), file.into()]);
-                    }
+                    let texts = wanted.texts(&files)?.into_iter();
+                    values.extend(texts.map(|text| HelmValues::File(text.as_bytes().to_vec())));
                 }
-                Given::Argument(argument) => arguments.push(argument.into()),
+                Given::Argument(argument) => values.push(HelmValues::Argument(argument.clone())),
             }
         }
+        let rendering = Rendering {
+            // A folder may have been copied.
+            chart: match &release.chart {
+                Chart::Folder(folder, _) => folder.clone(),
+                Chart::Named(_) | Chart::Vendored(..) => chart.clone(),
+            },
+            release: release.name.clone(),
+            namespace: release.namespace.clone(),
+            values,
+            options: release.options.clone(),
+        };
+
         template::require_helm()?;
-        let text = template::run_helm(&chart, &release.name, &release.options, &arguments).map_err(|error| {
+        let text = self.renderings.output(rendering, &chart).map_err(|error| {
             let command = format!(
                 "helm template {} {shown} --values FILE | quorate check -",
                 release.name
             );
-            let text = format!("`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`");
+            let text = format!(
+                "`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`"
+            );
             Reason::new(Cause::HelmFails, text)
         })?;
         let folder = match &release.chart {
             Chart::Folder(folder, shown) => Some((folder.clone(), shown.clone())),
-            Chart::Named(_) => None,
+            Chart::Named(_) | Chart::Vendored(..) => None,
         };
         let files = ReleaseFiles::new(release, self.charts, folder, files);
         Ok(rendered::load(input, &self.inputs[input], &text, files))

@@ -48,6 +48,8 @@ pub(super) struct Folders<'a> {
     users: HashMap<PathBuf, usize>,
     /// The inputs whose objects a deployer has taken.
     taken: HashSet<usize>,
+    /// Those of them that have given their objects away. They may have got some back since.
+    emptied: HashSet<usize>,
     /// The inputs that a deployer leaves out, each with the name of that deployer.
     left_out: BTreeMap<usize, String>,
     /// The same for inputs in folders that it does not enter.
@@ -76,6 +78,7 @@ impl<'a> Folders<'a> {
             seen: HashSet::new(),
             users: HashMap::new(),
             taken: HashSet::new(),
+            emptied: HashSet::new(),
             left_out: BTreeMap::new(),
             not_entered: BTreeMap::new(),
             copies: 0,
@@ -307,7 +310,11 @@ impl<'a> Folders<'a> {
     /// Moves the deployed objects from their own inputs to those that get them. Returns them.
     fn hand_over(&mut self, loaded: &mut [Loaded]) -> Vec<Arc<Object>> {
         // The objects of releases that were rendered meanwhile stay.
-        for &input in &self.taken {
+        for &input in self
+            .taken
+            .iter()
+            .filter(|input| self.emptied.insert(**input))
+        {
             let own: HashSet<_> = self.builder.objects[input]
                 .iter()
                 .map(Arc::as_ptr)

@@ -43,7 +43,7 @@ impl Installation {
     /// Returns the name of its chart; for a chart of the repository, the folder.
     pub fn chart(&self) -> &str {
         match &self.release.chart {
-            Chart::Folder(_, shown) => shown,
+            Chart::Folder(_, shown) | Chart::Vendored(_, shown) => shown,
             Chart::Named(chart) => &chart.name,
         }
     }

@@ -330,6 +330,7 @@ pub(super) fn contents(chart: &Chart, charts: &Charts) -> ChartContents {
             let complete = dependencies::complete(folder, copy.path(), charts).ok()?;
             Some(ChartContents::read(&complete))
         }
+        Chart::Vendored(file, _) => Some(ChartContents::read(file)),
         Chart::Named(name) => Some(ChartContents::read(&charts.find(name)?.file)),
     };
     read().unwrap_or_default()

@@ -39,6 +39,8 @@ pub(super) enum Chart {
     Folder(PathBuf, String),
     /// A chart of a chart repository.
     Named(ChartName),
+    /// A packed dependency in the folder `charts` of another chart, and its name.
+    Vendored(PathBuf, String),
 }
 
 /// The things that an object such as a `HelmRelease` deploys.

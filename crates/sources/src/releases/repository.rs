@@ -158,10 +158,16 @@ impl<'a> Repository<'a> {
                 format!("its folder {path} is not in this repository"),
             ));
         };
-        if self.covers(&folder) {
-            return Ok(folder);
+        self.check_covered(from, &folder)?;
+        Ok(folder)
+    }
+
+    /// Checks that the inputs have the files of a folder.
+    pub(super) fn check_covered(&self, from: &Object, folder: &Path) -> Result<(), Reason> {
+        if self.covers(folder) {
+            return Ok(());
         }
-        let shown = self.shown(from, &folder);
+        let shown = self.shown(from, folder);
         let text = format!(
             "its folder is not among the checked paths; to check it, run `quorate check {shown}`"
         );
@@ -214,17 +220,25 @@ impl<'a> Repository<'a> {
             || remotes.contains(&name_in(address))
     }
 
+    /// Returns whether a Git address ends in the name of the repository with the object `from`, or in that of its folder.
+    pub(super) fn is_named_by(&self, from: &Object, address: &str) -> bool {
+        self.names(from).contains(&name_in(address))
+    }
+
     /// Returns whether the path of an address has the name of the repository with the object `from`, or that of its folder.
     pub(super) fn is_named_in(&self, from: &Object, address: &str) -> bool {
-        let mut names = self.remotes(from);
-        names.extend(
-            self.path(from, "")
-                .and_then(|root| Some(name_in(root.file_name()?.to_str()?))),
-        );
+        let names = self.names(from);
         address
             .split('/')
             .skip(3)
             .any(|part| names.contains(&part.to_lowercase()))
+    }
+
+    /// Returns the names of the remotes and of the folder of the repository with the object `from`.
+    fn names(&self, from: &Object) -> Vec<String> {
+        let root = self.path(from, "");
+        let folder = root.and_then(|root| Some(name_in(root.file_name()?.to_str()?)));
+        self.remotes(from).into_iter().chain(folder).collect()
     }
 
     /// Returns the names of the remotes of the repository with the object `from`.

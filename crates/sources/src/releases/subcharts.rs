@@ -5,13 +5,17 @@ use std::path::{Path, PathBuf};
 
 use serde_json::json;
 
+use crate::helm::charts::unpack;
 use crate::helm::dependencies;
-use crate::model::json::{merge, read};
-use crate::model::paths::{name_of, normal};
+use crate::model::json::{merge, parse, read};
+use crate::model::paths::{absolute, name_of, normal};
 use crate::releases::release::{Chart, Release};
 use crate::releases::values::Values;
 
-/// The dependencies of a chart that lie in folders.
+/// The files of a dependency that decide whether Helm renders it.
+const FILES: [&str; 2] = [dependencies::FILE, "values.yaml"];
+
+/// The dependencies of a chart that lie in the repository.
 #[derive(Default)]
 pub(super) struct Subcharts {
     /// Those that Helm would render, with their part of the parent's values.
@@ -20,7 +24,7 @@ pub(super) struct Subcharts {
     pub(super) disabled: Vec<PathBuf>,
 }
 
-/// Returns the dependencies of a release's chart that lie in folders.
+/// Returns the dependencies of a release's chart that lie in the repository.
 pub(super) fn of(release: &Release) -> Subcharts {
     let mut subcharts = Subcharts::default();
     let Chart::Folder(parent, shown) = &release.chart else {
@@ -39,21 +43,39 @@ pub(super) fn of(release: &Release) -> Subcharts {
     let all: Vec<&Values> = defaults.iter().chain(&release.values).collect();
 
     for dependency in dependencies::of(parent) {
-        let Some(folder) = &dependency.folder else {
-            continue;
+        let (chart, [metadata, defaults]) = match (&dependency.folder, &dependency.packed) {
+            (Some(folder), _) => {
+                let chart = Chart::Folder(folder.clone(), shown(folder));
+                (chart, FILES.map(|name| read(&folder.join(name))))
+            }
+            (None, Some(file)) => {
+                let files = unpack(file);
+                let read = |name| {
+                    files
+                        .get(name)
+                        .and_then(|text| parse(text))
+                        .unwrap_or_default()
+                };
+                (
+                    Chart::Vendored(absolute(file), shown(file)),
+                    FILES.map(read),
+                )
+            }
+            (None, None) => continue,
         };
-        let chart = read(&folder.join(dependencies::FILE));
-        if chart.is_null() || chart["type"] == "library" {
+        if metadata.is_null() || metadata["type"] == "library" {
             continue;
         }
 
         // The defaults of the dependency can have its condition, too.
-        let mut merged = json!({ dependency.key(): read(&folder.join("values.yaml")) });
+        let mut merged = json!({ dependency.key(): defaults });
         for values in all.iter().filter(|values| values.value.is_object()) {
             merge(&mut merged, &values.value);
         }
         if !dependency.is_enabled(&merged) {
-            subcharts.disabled.extend(fs::canonicalize(folder));
+            subcharts
+                .disabled
+                .extend(dependency.folder.iter().flat_map(fs::canonicalize));
             continue;
         }
 
@@ -61,11 +83,16 @@ pub(super) fn of(release: &Release) -> Subcharts {
             .iter()
             .filter_map(|values| values.of_subchart(dependency.key()));
         let mut own = Release {
-            chart: Chart::Folder(folder.clone(), shown(folder)),
+            chart,
             values: values.collect(),
             ..release.clone()
         };
         own.options.replaces_defaults = false;
+        // A packed chart has no file to edit, and a chart that is an input by itself has no declaration.
+        if dependency.folder.is_none() && own.place.location.is_none() {
+            let values = own.values.first().map(|values| values.place(""));
+            own.place = values.unwrap_or(own.place);
+        }
         subcharts.enabled.push(own);
     }
     subcharts

@@ -14,13 +14,9 @@ pub(crate) fn with_progress(
     trials: &Trials,
     check: impl FnOnce() -> Report + Send,
 ) -> Report {
-    let text = || match (trials.progress(), done.load(Ordering::Relaxed)) {
-        (Some((done, all)), _) => format!("values tried for {done} of {all} releases"),
-        (None, done) if done > all => format!(
-            "{all} files and folders read, {} releases and charts rendered",
-            done - all
-        ),
-        (None, done) => format!("{done} of {all} files and folders read"),
+    let text = || match trials.progress() {
+        Some((done, all)) => format!("trying values: {done} of {all} releases"),
+        None => progress::words(done.load(Ordering::Relaxed), all),
     };
     in_threads(|| progress::show(&text, check))
 }

@@ -1,7 +1,7 @@
 //! The findings in the report for a person. Those of a system are together, after the disruptions in which it fails.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::io::{self, Write};
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::map::causes::fails_in;
 use crate::model::diagnostic::Diagnostic;
 use crate::model::report::Report;
 use crate::model::survival::DISRUPTIONS;
-use crate::model::system::System;
+use crate::model::system::{Status, System};
 use crate::output::report::failing::SystemIndex;
 use crate::output::report::styles::Styles;
 use crate::output::report::text::{groups, listed, object_of, place, safe, safe_lines};
@@ -20,9 +20,13 @@ use crate::output::report::title::{event, title};
 
 /// The most environments or places that a line names for one finding.
 const REPEATS: usize = 5;
+/// The most workloads that are not recognised, and whose warnings stand in full.
+const NOT_RECOGNISED: usize = 3;
+/// The most lines of a short list.
+const LINES: usize = 8;
 
-/// Writes the findings: those with errors first, and those of systems before others. Good practice takes one line for each workload,
-/// unless `all` is set.
+/// Writes the findings: those with errors first, and those of systems before others. Unless `all` is set, good practice is a short
+/// list, and so are the warnings about many workloads that are not recognised: most of these keep no data.
 ///
 /// The variants of a system that kustomizations make from one file are together, because the user edits one file. A finding that
 /// repeats in other files stands once, unless `all` is set.
@@ -51,10 +55,23 @@ pub(super) fn write(
             None,
         ),
     };
-    let (practice, faults): (Vec<_>, Vec<_>) = report
+    let (practice, mut faults): (Vec<_>, Vec<_>) = report
         .diagnostics
         .iter()
         .partition(|finding| finding.is_practice && finding.level == Level::Warning && !all);
+    let is_doubtful = |finding| {
+        system(finding).is_some_and(|system| system.status == Status::NotRecognised)
+            && finding.level == Level::Warning
+    };
+    let doubtful = faults
+        .iter()
+        .copied()
+        .filter(|finding| is_doubtful(finding));
+    let are_many = !all && groups(doubtful, |finding| &finding.object).len() > NOT_RECOGNISED;
+    let doubtful: Vec<_> = faults
+        .extract_if(.., |finding| are_many && is_doubtful(finding))
+        .collect();
+
     let mut faults = groups(faults, key);
     for findings in &mut faults {
         findings.sort_by_key(|finding| Reverse(finding.level));
@@ -102,7 +119,13 @@ pub(super) fn write(
         }
         writeln!(out)?;
     }
-    write_practice(&practice, styles, out)
+    write_list(
+        "warnings about workloads that are not recognised",
+        &doubtful,
+        styles,
+        out,
+    )?;
+    write_list("good practice", &practice, styles, out)
 }
 
 /// Returns the other environments that share the line of a finding, and the places of its repetitions.
@@ -120,11 +143,12 @@ fn elsewhere<'a>(
     let own = environments(finding).next();
     let sharing = environments(finding).filter(|name| Some(name) != own.as_ref());
 
-    let repetitions = others.iter().map(|other| {
-        let place = place(&other.place);
-        match listed(environments(other), REPEATS) {
-            names if names.is_empty() => place,
-            names => format!("{names} ({place})"),
+    let repetitions = others.iter().filter_map(|other| {
+        let names = Some(listed(environments(other), REPEATS)).filter(|names| !names.is_empty());
+        let place = Some(place(&other.place)).filter(|other| *other != place(&finding.place));
+        match (names, place) {
+            (Some(names), Some(place)) => Some(format!("{names} ({place})")),
+            (names, place) => names.or(place),
         }
     });
     listed(sharing.chain(repetitions), REPEATS)
@@ -213,8 +237,9 @@ fn message(finding: &Diagnostic, styles: &Styles) -> String {
     )
 }
 
-/// Writes a line for each workload that misses good practice.
-fn write_practice(
+/// Writes a line for each workload. If these are too many, those with the same findings share a line.
+fn write_list(
+    heading: &str,
     findings: &[&Diagnostic],
     styles: &Styles,
     out: &mut impl Write,
@@ -223,35 +248,43 @@ fn write_practice(
         return Ok(());
     }
     let (at, warning) = (styles.place, styles.of(Level::Warning));
-    writeln!(
-        out,
-        "{warning}good practice{warning:#} (-v shows the fixes):"
-    )?;
+    writeln!(out, "{warning}{heading}{warning:#} (-v shows the fixes):")?;
     let workloads = groups(findings.iter().copied(), |finding| {
         (finding.place.input, &finding.place.file, &finding.object)
     });
-    let line = |findings: Vec<&Diagnostic>| {
-        let first = findings[0];
-        let missing = if findings.len() == 1 {
-            message(first, styles)
-        } else {
-            let codes = groups(findings, |finding| &finding.code);
-            codes
-                .iter()
-                .map(|of_code| safe(&of_code[0].code))
-                .collect::<Vec<_>>()
-                .join(", ")
-        };
-        (
-            place(&first.place),
-            format!("{}: {missing}", safe(&first.object.spoken())),
-        )
+    let name = |workload: &[&Diagnostic]| workload[0].object.spoken();
+    let codes = |workload: &[&Diagnostic]| {
+        let codes = groups(workload.iter().copied(), |finding| &finding.code);
+        codes
+            .iter()
+            .map(|same| safe(&same[0].code))
+            .collect::<Vec<_>>()
     };
-    let lines: Vec<(String, String)> = workloads.into_iter().map(line).collect();
+    let text = |workload: &[&Diagnostic]| match workload {
+        [finding] => message(finding, styles),
+        _ => codes(workload).join(", "),
+    };
 
-    for alike in groups(&lines, |(_, text)| text) {
-        let places = listed(alike.iter().map(|(place, _)| place.clone()), 1);
-        writeln!(out, "  {at}{places}{at:#}: {}", alike[0].1)?;
+    let mut lines = groups(&workloads, |workload| (name(workload), text(workload)));
+    let is_long = lines.len() > LINES;
+    if is_long {
+        lines = groups(&workloads, |workload| BTreeSet::from_iter(codes(workload)));
+    }
+    for alike in lines.iter().take(LINES) {
+        let places = listed(alike.iter().map(|workload| place(&workload[0].place)), 1);
+        let names = groups(alike, |workload| name(workload));
+        let names = listed(names.iter().map(|same| name(same[0])), 2);
+        let text = if is_long {
+            codes(alike[0]).join(", ")
+        } else {
+            text(alike[0])
+        };
+        writeln!(out, "  {at}{places}{at:#}: {names}: {text}")?;
+    }
+
+    let more: usize = lines.iter().skip(LINES).map(Vec::len).sum();
+    if more > 0 {
+        writeln!(out, "  and {more} more")?;
     }
     writeln!(out)
 }

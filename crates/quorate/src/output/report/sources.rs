@@ -10,10 +10,14 @@ use crate::output::report::text::{groups, listed, safe};
 
 /// The number of sources that a line names, besides those that may vote.
 const NAMES: usize = 3;
+/// The most sources with the name of a known system that a line names.
+const KNOWN_NAMES: usize = 8;
 /// The most sources in the report with different reasons that each keep their own words.
 const OWN_WORDS: usize = 3;
 
 /// Writes the lines. A source whose name suggests members that vote is always named.
+///
+/// Those come first among `sources`, and then those with the name of another known system.
 pub(super) fn write(sources: &[&System], style: Style, out: &mut impl Write) -> io::Result<()> {
     let are_few = groups(sources.iter().copied(), |source| &source.reason).len() <= OWN_WORDS;
     let lines = groups(sources.iter().copied(), |source| {
@@ -39,9 +43,16 @@ pub(super) fn write(sources: &[&System], style: Style, out: &mut impl Write) -> 
             alike.iter().copied().filter(|source| source.may_vote()),
             |source| &source.name,
         );
+        let known = groups(
+            alike
+                .iter()
+                .copied()
+                .filter(|source| source.has_known_name()),
+            |source| &source.name,
+        );
         let names = listed(
             alike.iter().map(|source| source.name.clone()),
-            voting.len().max(NAMES),
+            voting.len().max(known.len().clamp(NAMES, KNOWN_NAMES)),
         );
         let label = if alike.iter().all(|source| source.is_partial) {
             "judged in part"

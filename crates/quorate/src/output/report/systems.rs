@@ -1,5 +1,6 @@
 //! The systems in the report for a person: those that are not judged, with the reason, and the number of all.
 
+use std::collections::HashSet;
 use std::io::{self, Write};
 
 use anstyle::Style;
@@ -28,7 +29,10 @@ pub(super) fn write(
         .iter()
         .filter(|system| all || system.status != Status::Judged)
         .collect();
-    shown.sort_by_cached_key(|system| (!system.may_vote(), system.is_source));
+    shown.sort_by_cached_key(|system| {
+        let is_other = system.is_source && !system.has_known_name();
+        (!system.may_vote(), system.is_source, is_other)
+    });
     let is_empty = shown.is_empty();
     let unread: Vec<&System> = shown
         .extract_if(.., |system| system.is_source && !all)
@@ -72,26 +76,26 @@ pub(super) fn write(
                     facts(system)
                 )
             };
-            let mut lines: Vec<String> = systems.iter().map(line).collect();
-            lines.dedup();
+            let lines = different(systems.iter().map(line));
             if all || lines.len() <= OF_A_KIND || systems[0].may_vote() {
                 lines.iter().try_for_each(|line| writeln!(out, "{line}"))?;
             } else {
                 let name = |system: &&System| {
                     safe(system.name.split_once(' ').map_or("", |(_, name)| name))
                 };
-                let mut names: Vec<String> = systems.iter().map(name).collect();
-                names.dedup();
+                let mut names = different(systems.iter().map(name));
                 let (first, more) = (
                     systems[0],
                     names.split_off(OF_A_KIND.min(names.len())).len(),
                 );
                 let (start, kind, names) =
                     (start(&first.place), safe(kind(first)), names.join(", "));
-                writeln!(
-                    out,
-                    "  {start}{kind} {names} and {more} more (-v lists them)"
-                )?;
+                let more = if more > 0 {
+                    format!(" and {more} more")
+                } else {
+                    String::new()
+                };
+                writeln!(out, "  {start}{kind} {names}{more} (-v lists them)")?;
             }
         }
     }
@@ -103,6 +107,12 @@ pub(super) fn write(
     }
     unread::write(&unread, style, out)?;
     if is_empty { Ok(()) } else { writeln!(out) }
+}
+
+/// Returns each text once, in their order.
+fn different(texts: impl Iterator<Item = String>) -> Vec<String> {
+    let mut seen = HashSet::new();
+    texts.filter(|text| seen.insert(text.clone())).collect()
 }
 
 /// Returns the file and the line of a place, before the name of a system. The name of a whole input has its path already.

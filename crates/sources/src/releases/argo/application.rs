@@ -207,12 +207,10 @@ fn folder(source: &Source<'_>) -> Result<PathBuf, Reason> {
     };
     match repository.path(object, path) {
         Some(folder) if is_own => Ok(folder),
-        None if repository.is_named_in(object, address.trim_end_matches(".git")) => {
-            Err(Reason::new(
-                Cause::MissingFile,
-                format!("its folder {path} does not exist"),
-            ))
-        }
+        None if repository.is_named_by(object, address) => Err(Reason::new(
+            Cause::MissingFile,
+            format!("its folder {path} does not exist"),
+        )),
         _ => {
             let text = format!("its folder {path} is not in this repository, but in {address}");
             Err(Reason::new(Cause::OtherRepository, text))

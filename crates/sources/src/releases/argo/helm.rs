@@ -121,7 +121,7 @@ fn locate(source: &Source<'_>, chart: &Chart, name: &str) -> Result<Located, Rea
         }
         (Some(_), _) => repository.path(object, fixed),
         (None, _) if path.contains("://") => return Err(elsewhere()),
-        (None, Chart::Named(_)) => return Ok(Located::Packed(path)),
+        (None, Chart::Named(_) | Chart::Vendored(..)) => return Ok(Located::Packed(path)),
         (None, Chart::Folder(..)) if path.starts_with('/') => repository.path(object, fixed),
         (None, Chart::Folder(folder, _)) => repository.beside(object, folder, fixed),
     };

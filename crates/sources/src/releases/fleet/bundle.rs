@@ -9,9 +9,10 @@ use serde_json::Value;
 use crate::model::json::{list, text};
 use crate::model::paths::absolute;
 use crate::releases::fleet::fields;
+use crate::releases::fleet::selection::Selection;
 
 /// The name of the target for all clusters that no customization matches.
-const DEFAULT: &str = "default";
+pub(super) const DEFAULT: &str = "default";
 
 /// A folder with a `fleet.yaml`.
 pub(crate) struct Bundle {
@@ -58,14 +59,9 @@ impl Bundle {
     /// Returns the targets that can get objects. A cluster gets the first one that matches it.
     pub(crate) fn targets(&self) -> Vec<Target> {
         let file = &self.document.value;
-        let pointers = ["/targets", "/targetCustomizations"]
-            .into_iter()
-            .flat_map(|field| {
-                (0..list(file, field).len()).map(move |index| format!("{field}/{index}"))
-            });
 
         let mut targets = Vec::new();
-        for (number, pointer) in pointers.enumerate() {
+        for (number, pointer) in self.customizations().enumerate() {
             let own = file.pointer(&pointer).unwrap_or(&Value::Null);
             let name = text(own, "/name")
                 .or_else(|| text(own, "/clusterName"))
@@ -78,7 +74,7 @@ impl Bundle {
                     pointer,
                 });
             }
-            if matches_all(own) {
+            if Selection::of(own).is_some_and(|own| own.is_all()) {
                 return targets;
             }
         }
@@ -93,6 +89,37 @@ impl Bundle {
             });
         }
         targets
+    }
+
+    /// Returns the JSON Pointers to the customizations, in the order in which Fleet tries them.
+    fn customizations(&self) -> impl Iterator<Item = String> {
+        let fields = ["/targets", "/targetCustomizations"].into_iter();
+        fields.flat_map(|field| {
+            let count = list(&self.document.value, field).len();
+            (0..count).map(move |index| format!("{field}/{index}"))
+        })
+    }
+
+    /// Returns whether one of some clusters may get a target: it may match, and no earlier one certainly does.
+    pub(super) fn may_get(&self, clusters: &Selection, target: &Target) -> bool {
+        let selection = |pointer: &str| Selection::of(self.document.value.pointer(pointer)?);
+        let earlier = self
+            .customizations()
+            .take_while(|pointer| *pointer != target.pointer);
+        let mut earlier = earlier.filter_map(|pointer| selection(&pointer));
+
+        !earlier.any(|earlier| clusters.is_within(&earlier))
+            && !selection(&target.pointer).is_some_and(|own| own.excludes(clusters))
+    }
+
+    /// Puts all objects of all targets into a namespace.
+    pub(super) fn set_namespace(&mut self, namespace: &str) {
+        let pointers: Vec<String> = self.customizations().chain([String::new()]).collect();
+        for pointer in pointers {
+            if let Some(Value::Object(options)) = self.document.value.pointer_mut(&pointer) {
+                options.insert("namespace".to_owned(), namespace.into());
+            }
+        }
     }
 
     /// Returns the folders of the kustomizations that its targets build.
@@ -117,20 +144,6 @@ impl Bundle {
             folder: &self.folder,
         }
     }
-}
-
-/// Returns whether a target matches every cluster: it has an empty selector, and no other condition.
-fn matches_all(target: &Value) -> bool {
-    let selector = &target["clusterSelector"];
-    let has_labels = selector["matchLabels"]
-        .as_object()
-        .is_some_and(|labels| !labels.is_empty());
-    let others = ["clusterName", "clusterGroup", "clusterGroupSelector"];
-
-    selector.is_object()
-        && !has_labels
-        && list(selector, "/matchExpressions").is_empty()
-        && others.iter().all(|field| target[*field].is_null())
 }
 
 impl<'a> Options<'a> {

@@ -15,10 +15,12 @@ use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 use crate::model::value::KeptValue;
 use crate::releases::configured::{BUNDLE, GROUP};
-use crate::releases::fleet::bundle::{Bundle, Options, Target, has_name};
+use crate::releases::fleet::bundle::{Bundle, DEFAULT, Options, Target};
+use crate::releases::fleet::git_repo::{self, GitRepo};
 use crate::releases::fleet::manifests::{self, Reader};
 use crate::releases::fleet::{fields, kustomization};
 use crate::releases::post_render::Changes;
+use crate::releases::repository::Repository;
 
 /// Reads the input at `position`, if it is a target of a bundle.
 pub(crate) fn load(
@@ -26,17 +28,9 @@ pub(crate) fn load(
     position: usize,
     render: Option<&RenderOptions>,
 ) -> Option<Loaded> {
+    let (bundle, target) = target_at(inputs, position)?;
     let input = &inputs[position];
-    let file = match &input.content {
-        Content::File(file) if has_name(file) => file,
-        _ => return None,
-    };
-    let bundle = Bundle::read(file)?;
-
-    let before = inputs[..position].iter().rev();
-    let index = before.take_while(|other| other.name == input.name).count();
-    let targets = bundle.targets();
-    if targets.is_empty() {
+    let Some(target) = target else {
         let message = "skipped: no target gets this bundle";
         return Some(Loaded::only_note(
             position,
@@ -44,10 +38,84 @@ pub(crate) fn load(
             NoteKind::Skipped,
             message,
         ));
-    }
-    let target = &targets[index % targets.len()];
+    };
+    Some(load_target(position, input, &bundle, &target, render))
+}
 
-    let deployer = Arc::new(deployer(position, input, &bundle, target));
+/// Applies the `GitRepo` objects among the inputs to their bundles. A bundle that none of them deploys keeps all its targets.
+pub(crate) fn apply_git_repos(
+    inputs: &[Input],
+    loaded: &mut [Loaded],
+    render: Option<&RenderOptions>,
+) {
+    let objects = loaded.iter().flat_map(|own| &own.objects);
+    let objects =
+        objects.filter(|object| (object.group(), &*object.identity.kind) == git_repo::KIND);
+    let objects: Vec<&Arc<Object>> = objects.collect();
+    if objects.is_empty() {
+        return;
+    }
+    let repository = Repository::new(inputs);
+    let read =
+        |object: &Arc<Object>| GitRepo::new(object, &object.value()["spec"], &repository).ok();
+    let git_repos: Vec<GitRepo> = objects.into_iter().filter_map(read).collect();
+
+    for (position, input) in inputs.iter().enumerate() {
+        let Some((mut bundle, Some(target))) = target_at(inputs, position) else {
+            continue;
+        };
+        let own: Vec<&GitRepo> = git_repos
+            .iter()
+            .filter(|own| own.has(&bundle.folder))
+            .collect();
+        let is_reached = |own: &&&GitRepo| {
+            own.targets
+                .iter()
+                .any(|clusters| bundle.may_get(clusters, &target))
+        };
+
+        let is_counted = !loaded[position].is_skipped;
+        match own.iter().find(is_reached).map(|own| &own.namespace) {
+            Some(Some(namespace)) => {
+                bundle.set_namespace(namespace);
+                loaded[position] = load_target(position, input, &bundle, &target, render);
+            }
+            None if !own.is_empty() => {
+                let name = target.name.as_deref().unwrap_or(DEFAULT);
+                let message = format!("skipped: no GitRepo selects a cluster of the target {name}");
+                loaded[position] = Loaded::only_note(position, input, NoteKind::Skipped, &message);
+                loaded[position].is_skipped = !is_counted;
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the bundle of the input at `position`, and the target that this input stands for.
+fn target_at(inputs: &[Input], position: usize) -> Option<(Bundle, Option<Target>)> {
+    let input = &inputs[position];
+    let Content::File(file) = &input.content else {
+        return None;
+    };
+    let bundle = Bundle::read(file)?;
+
+    let before = inputs[..position].iter().rev();
+    let index = before.take_while(|other| other.name == input.name).count();
+    let mut targets = bundle.targets();
+    let target = index
+        .checked_rem(targets.len())
+        .map(|index| targets.swap_remove(index));
+    Some((bundle, target))
+}
+
+fn load_target(
+    position: usize,
+    input: &Input,
+    bundle: &Bundle,
+    target: &Target,
+    render: Option<&RenderOptions>,
+) -> Loaded {
+    let deployer = Arc::new(deployer(position, input, bundle, target));
     let options = bundle.options(&target.pointer);
     let name = |path: &Path| {
         name_of(&Path::new(&input.name).with_file_name(relative(&bundle.folder, path)))
@@ -79,8 +147,11 @@ pub(crate) fn load(
     }
     loaded.objects.insert(0, deployer);
     // The file counts once.
-    loaded.is_skipped = index > 0;
-    Some(loaded)
+    loaded.is_skipped = bundle
+        .targets()
+        .first()
+        .is_some_and(|first| first.pointer != target.pointer);
+    loaded
 }
 
 /// Source: `DetermineStyle` in Fleet's `internal/bundlereader`.

@@ -6,6 +6,8 @@
 pub(crate) mod bundle;
 pub(super) mod chart;
 mod fields;
+pub(super) mod git_repo;
 mod kustomization;
 pub(crate) mod load;
 mod manifests;
+mod selection;
