@@ -95,12 +95,12 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
         0xE2 if matches!(bytes.get(at + 1..at + 3), Some([0x80, 0xA8 | 0xA9])) => 3,
         _ => 0,
     };
-    let ends =
-        (0..bytes.len()).filter(|at| matches!(bytes[*at], b'\r' | 0xC2 | 0xE2) && length(*at) > 0);
-    let mut ends = ends.peekable();
-    if ends.peek().is_none() {
+    let may_start = |byte: u8| matches!(byte, b'\r' | 0xC2 | 0xE2);
+    if !has_byte(text, may_start) {
         return Cow::Borrowed(text);
     }
+
+    let ends = (0..bytes.len()).filter(|at| may_start(bytes[*at]) && length(*at) > 0);
     let (mut changed, mut from) = (String::with_capacity(text.len()), 0);
     for at in ends {
         changed.push_str(&text[from..at]);
@@ -116,23 +116,22 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 /// go-yaml accepts only these characters (`yaml_parser_update_buffer` in readerc.go): `\t`, `\n`, `\r`,
 /// `U+0020-U+007E`, `U+0085`, `U+00A0-U+D7FF`, `U+E000-U+FFFD` and `U+10000-U+10FFFF`.
 pub(crate) fn forbidden(text: &str) -> Option<(usize, char)> {
-    // Most bytes can only be part of allowed characters. For speed, only the others are decoded.
-    let mut from = 0;
-    let bytes = text.as_bytes();
-    loop {
-        let suspect = |byte: &u8| {
-            *byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r')
-                || matches!(byte, 0x7F | 0xC2 | 0xEF)
-        };
-        let at = from + bytes[from..].iter().position(suspect)?;
-        let character = text.get(at..)?.chars().next()?;
-        let allowed =
-            matches!(character, '\t' | '\n' | '\r' | ' '..='~' | '\u{85}' | '\u{A0}'..='\u{FFFD}');
-        if !allowed {
-            return Some((at, character));
-        }
-        from = at + character.len_utf8();
+    let may_start = |byte: u8| {
+        byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r') || matches!(byte, 0x7F | 0xC2 | 0xEF)
+    };
+    if !has_byte(text, may_start) {
+        return None;
     }
+
+    text.char_indices().find(|(_, character)| {
+        !matches!(character, '\t' | '\n' | '\r' | ' '..='~' | '\u{85}' | '\u{A0}'..='\u{FFFD}' | '\u{10000}'..)
+    })
+}
+
+/// Returns whether a text has such a byte. Unlike `any`, it never stops early, so the processor can test many bytes at once.
+fn has_byte(text: &str, is_wanted: impl Fn(u8) -> bool) -> bool {
+    text.bytes()
+        .fold(false, |found, byte| found | is_wanted(byte))
 }
 
 #[cfg(test)]
@@ -161,6 +160,7 @@ mod tests {
             ("\u{7f}", Some((0, '\u{7f}'))),
             ("é\u{80}", Some((2, '\u{80}'))),
             ("\u{9f}", Some((0, '\u{9f}'))),
+            ("\u{a0}😀", None),
             ("ï\u{fffe}", Some((2, '\u{fffe}'))),
         ] {
             assert_eq!(forbidden(text), expected, "{text:?}");

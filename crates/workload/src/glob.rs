@@ -11,7 +11,11 @@
 /// assert!(!workload::glob::matches("etcd-?", "etcd-amd64"));
 /// ```
 pub fn matches(pattern: &str, text: &str) -> bool {
-    let (pattern, text) = (pattern.as_bytes(), text.as_bytes());
+    matches_bytes(pattern.as_bytes(), text.as_bytes())
+}
+
+/// Does the same as [`matches()`] for the bytes of two texts.
+pub(crate) fn matches_bytes(pattern: &[u8], text: &[u8]) -> bool {
     let (mut p, mut t) = (0, 0);
     // Where to resume: after the last star, at the next possible end of what that star swallowed.
     let mut retry: Option<(usize, usize)> = None;

@@ -106,19 +106,19 @@ pub(crate) fn numbers(version: &str) -> Vec<u32> {
 /// `registry.example/mirror/bitnami/zookeeper`, and `bitnami/zookeeper` matches the last two. A `*` matches within one
 /// segment.
 pub fn is_repository(pattern: &str, repository: &str) -> bool {
-    // The last letter rules out most patterns of the catalogue.
-    if pattern
-        .bytes()
-        .next_back()
-        .is_some_and(|last| !b"*?".contains(&last) && repository.bytes().next_back() != Some(last))
-    {
+    // The letters after the last wildcard rule out most patterns of the catalogue.
+    let mut ends = pattern.bytes().rev().zip(repository.bytes().rev());
+    let difference = ends.find(|(wanted, found)| wanted != found || b"*?".contains(wanted));
+    if difference.is_some_and(|(wanted, _)| !b"*?".contains(&wanted)) {
         return false;
     }
-    let mut segments = repository.rsplit(['/']);
-    pattern.rsplit(['/']).all(|part| {
+
+    let is_slash = |byte: &u8| *byte == b'/';
+    let mut segments = repository.as_bytes().rsplit(is_slash);
+    pattern.as_bytes().rsplit(is_slash).all(|part| {
         segments
             .next()
-            .is_some_and(|segment| glob::matches(part, segment))
+            .is_some_and(|segment| glob::matches_bytes(part, segment))
     })
 }
 
