@@ -11,6 +11,7 @@ use crate::model::report::Report;
 use crate::trial::change::{Change, Mode, Outcome, try_changes};
 use crate::trial::deployment::{Deployments, namespace};
 use crate::trial::overlays::{Overlays, Proposal};
+use crate::trial::rounds::Owners;
 use crate::trial::rows;
 
 /// The plan for one finding.
@@ -34,13 +35,14 @@ pub(crate) fn try_all(deployments: &Deployments<'_>, report: &mut Report) {
         return;
     }
 
-    let outcomes = try_plans(deployments, &mut plans, Mode::Alone);
+    let owners = Owners::of(&report.systems);
+    let outcomes = try_plans(deployments, &owners, &mut plans, Mode::Alone);
     for (plan, outcome) in plans.iter_mut().zip(outcomes) {
         plan.needs = outcome.needs;
         plan.harm = outcome.harm;
     }
-    find_documents(deployments, &mut plans);
-    try_plans(deployments, &mut plans, Mode::Together);
+    find_documents(deployments, &owners, &mut plans);
+    try_plans(deployments, &owners, &mut plans, Mode::Together);
 
     let results: Vec<_> = plans
         .into_iter()
@@ -109,9 +111,14 @@ fn plans<'a>(deployments: &Deployments<'a>, report: &'a Report) -> Vec<Plan<'a>>
 }
 
 /// Tries the changes of all plans, and gives up those that do harm.
-fn try_plans(deployments: &Deployments<'_>, plans: &mut [Plan<'_>], mode: Mode) -> Vec<Outcome> {
+fn try_plans(
+    deployments: &Deployments<'_>,
+    owners: &Owners<'_>,
+    plans: &mut [Plan<'_>],
+    mode: Mode,
+) -> Vec<Outcome> {
     let changes: Vec<_> = plans.iter().flat_map(|plan| plan.changes.clone()).collect();
-    let outcomes = try_changes(deployments, &changes, plans.len(), mode);
+    let outcomes = try_changes(deployments, owners, &changes, plans.len(), mode);
     for (plan, outcome) in plans.iter_mut().zip(&outcomes) {
         if let Some(reason) = outcome.objection() {
             plan.repair = Repair::Left(reason);
@@ -122,7 +129,7 @@ fn try_plans(deployments: &Deployments<'_>, plans: &mut [Plan<'_>], mode: Mode) 
 }
 
 /// Finds the document to change for each object of a kustomization: the resource, if that is right for all overlays, or else a patch.
-fn find_documents<'a>(deployments: &Deployments<'a>, plans: &mut [Plan<'a>]) {
+fn find_documents<'a>(deployments: &Deployments<'a>, owners: &Owners<'_>, plans: &mut [Plan<'a>]) {
     let is_built =
         |plan: &&mut Plan<'_>| !plan.changes.is_empty() && plan.advised.finding.document.is_none();
     let mut open: Vec<&mut Plan<'a>> = plans.iter_mut().filter(is_built).collect();
@@ -139,7 +146,7 @@ fn find_documents<'a>(deployments: &Deployments<'a>, plans: &mut [Plan<'a>]) {
                 .flat_map(|proposal| proposal.changes.clone());
             changes.extend(own.map(|change| Change { outcome, ..change }));
         }
-        let outcomes = try_changes(deployments, &changes, open.len(), Mode::Alone);
+        let outcomes = try_changes(deployments, owners, &changes, open.len(), Mode::Alone);
 
         for ((plan, proposal), outcome) in open.iter_mut().zip(proposals).zip(outcomes) {
             let objection = outcome.objection().map(|reason| {

@@ -1,6 +1,6 @@
 //! Makes changes in memory, and finds out what each does to the findings and the map.
 //!
-//! A namespace is judged once for each finding code, with the changes of all its systems. So the work grows with the number of
+//! A namespace is judged once for each round, with the changes of all its systems. So the work grows with the number of
 //! objects, and not with its square.
 
 use std::collections::BTreeMap;
@@ -18,6 +18,7 @@ use crate::compare::standing::{Harm, HarmKind, Standing};
 use crate::model::diagnostic::Diagnostic;
 use crate::model::repair::{Needs, Rewrite, items};
 use crate::trial::deployment::{Deployment, Deployments, namespace};
+use crate::trial::rounds::Owners;
 
 /// A change to one object, which is meant to remove a finding.
 #[derive(Clone)]
@@ -68,15 +69,16 @@ impl Outcome {
 /// The changes that are made at once.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Mode {
-    /// Those of one finding code.
+    /// Those of one finding code in each system.
     Alone,
-    /// All. If that does harm, they are added one code after the other, the errors first.
+    /// All. If that does harm, they are added one round after the other, the errors first.
     Together,
 }
 
 /// Returns `count` outcomes of the changes, in all environments that have their objects.
 pub(super) fn try_changes(
     deployments: &Deployments<'_>,
+    owners: &Owners<'_>,
     changes: &[Change<'_>],
     count: usize,
     mode: Mode,
@@ -107,7 +109,9 @@ pub(super) fn try_changes(
         let deployment = deployments.get(inputs);
         let namespaces = namespaces.into_par_iter();
         namespaces
-            .flat_map_iter(|(name, changes)| in_namespace(&deployment, name, &changes, mode))
+            .flat_map_iter(|(name, changes)| {
+                in_namespace(&deployment, owners, name, &changes, mode)
+            })
             .collect()
     };
     let results: Vec<(usize, Outcome)> = deployments
@@ -126,19 +130,13 @@ pub(super) fn try_changes(
 
 fn in_namespace(
     deployment: &Deployment<'_>,
+    owners: &Owners<'_>,
     name: &str,
     changes: &[&Change<'_>],
     mode: Mode,
 ) -> Vec<(usize, Outcome)> {
-    let mut by_code: BTreeMap<_, Vec<&Change<'_>>> = BTreeMap::new();
-    for change in changes {
-        let Diagnostic { level, code, .. } = change.finding;
-        by_code
-            .entry((std::cmp::Reverse(*level), code))
-            .or_default()
-            .push(change);
-    }
-    if mode == Mode::Together && by_code.len() == 1 {
+    let rounds = owners.rounds(changes, |change| (&change.object.identity, change.finding));
+    if mode == Mode::Together && rounds.len() == 1 {
         return Vec::new();
     }
 
@@ -160,7 +158,7 @@ fn in_namespace(
     }
 
     let (mut all, mut kept) = (Vec::new(), Vec::new());
-    for tried in by_code.into_values() {
+    for tried in rounds {
         let results = outcomes(
             &before,
             &standing(&[&kept[..], &tried[..]].concat()),

@@ -4,5 +4,6 @@ pub(crate) mod advice;
 mod change;
 pub(crate) mod deployment;
 mod overlays;
+mod rounds;
 pub(crate) mod rows;
 pub(crate) mod values;
