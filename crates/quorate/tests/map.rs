@@ -411,7 +411,7 @@ fn the_page_says_what_fails_and_where_to_change_it() {
     );
     let finding = "tabindex=\"-1\"><div class=\"place\">StatefulSet zk in a.yaml, line ";
     assert!(page.contains(finding), "{page}");
-    let term = "add a required podAntiAffinity term: <pre><code>labelSelector:\n  matchLabels:\n    app: zk\ntopologyKey: ";
+    let term = "IgnoredDuringExecution: <pre><code>- labelSelector:\n    matchLabels:\n      app: zk\n  topologyKey: ";
     assert!(page.contains(term), "{page}");
     assert!(page.contains(">more about no-anti-affinity</a>"), "{page}");
 }

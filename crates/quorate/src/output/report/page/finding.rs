@@ -1,7 +1,7 @@
 //! A finding on the page, with its fix as YAML that can be copied.
 
 use policy::Level;
-use serde_json::Value;
+use serde_json::{Value, json};
 use workload::edit::{Edit, one_line_yaml};
 
 use crate::model::diagnostic::Diagnostic;
@@ -18,7 +18,9 @@ pub(super) struct FindingView {
     pub(super) level: &'static str,
     pub(super) message: String,
     pub(super) why: String,
-    pub(super) fix: Vec<FixPart>,
+    pub(super) fix: String,
+    /// The objects that the advice sets or adds, to be copied.
+    pub(super) blocks: Vec<Block>,
     /// The YAML of an object to create.
     pub(super) creates: Option<String>,
     /// The YAML of the values of a chart to set.
@@ -28,10 +30,10 @@ pub(super) struct FindingView {
     pub(super) see: Option<String>,
 }
 
-/// A part of the advice, and the block of YAML that follows it.
-pub(super) struct FixPart {
-    pub(super) text: String,
-    pub(super) yaml: Option<String>,
+/// An object as YAML, with the field that it goes to.
+pub(super) struct Block {
+    pub(super) path: String,
+    pub(super) yaml: String,
 }
 
 impl FindingView {
@@ -49,7 +51,8 @@ impl FindingView {
             level,
             message: safe(&sentence(&finding.message)),
             why: safe(&finding.why),
-            fix: fix(finding),
+            fix: safe(&finding.advice),
+            blocks: finding.edits.iter().filter_map(block).collect(),
             creates: finding.creates.as_ref().map(yaml),
             values: finding.values.as_ref().map(yaml),
             policy: safe(&finding.policy),
@@ -59,36 +62,17 @@ impl FindingView {
     }
 }
 
-/// Returns the advice. Objects that its edits add are in it on one line, and get a block of their own.
-///
-/// If the advice spells an object in another way than its edit, the object stays in the text.
-fn fix(finding: &Diagnostic) -> Vec<FixPart> {
-    let mut parts = Vec::new();
-    let mut rest = finding.advice.as_str();
-    for edit in &finding.edits {
-        let (Edit::Set { value, .. } | Edit::Append { value, .. }) = edit else {
-            continue;
-        };
-
-        let spellings = [one_line_yaml(value), value.to_string()];
-        if value.is_object()
-            && let Some((before, after)) = spellings.iter().find_map(|line| rest.split_once(line))
-        {
-            parts.push(FixPart {
-                text: safe(before),
-                yaml: Some(yaml(value)),
-            });
-            rest = after.trim_start_matches("; ");
-        }
-    }
-
-    if !rest.is_empty() {
-        parts.push(FixPart {
-            text: safe(rest),
-            yaml: None,
-        });
-    }
-    parts
+/// Returns the object that an edit sets or adds. Other values are short enough to be read in the advice.
+fn block(edit: &Edit) -> Option<Block> {
+    let yaml = match edit {
+        Edit::Set { value, .. } if value.is_object() => yaml(value),
+        Edit::Append { value, .. } if value.is_object() => yaml(&json!([value])),
+        _ => return None,
+    };
+    Some(Block {
+        path: safe(&edit.path().to_string()),
+        yaml,
+    })
 }
 
 /// Returns a value as YAML, with one field on each line.
