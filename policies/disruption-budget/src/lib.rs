@@ -127,6 +127,8 @@ pub mod codes {
 
     /// See `findings/missing_budget.md`.
     pub const MISSING_BUDGET: &str = findings::missing_budget::RULE.code;
+    /// See `findings/budget_selects_nothing.md`.
+    pub const BUDGET_SELECTS_NOTHING: &str = findings::budget_selects_nothing::RULE.code;
     /// See `findings/blocks_drains.md`.
     pub const BLOCKS_DRAINS: &str = findings::blocks_drains::RULE.code;
     /// See `findings/holds_nothing_back.md`.

@@ -75,8 +75,10 @@ pub(super) fn of_deployment(review: &Review<'_>) -> Result<Option<Ensemble>, Rul
 
     let containers = pod.items_at("containers")?;
     let mut containers = containers.iter().filter_map(Node::value);
-    let is_served =
-        containers.any(|container| system.is_served_by(&ContainerFacts::read(container)));
+    let is_served = containers.any(|container| {
+        system.is_served_by(&ContainerFacts::read(container))
+            || has_disk && starts_a_server(container)
+    });
 
     let members = review.object.int32_at("spec.replicas")?.unwrap_or(1);
     let name = review.object.text_at("metadata.name")?;
@@ -88,6 +90,18 @@ pub(super) fn of_deployment(review: &Review<'_>) -> Result<Option<Ensemble>, Rul
         first: format!("{name} Deployment"),
         services: BTreeSet::new(),
     }))
+}
+
+/// Returns whether a container only gives options to its image, or begins with a word such as `server`.
+fn starts_a_server(container: &Value) -> bool {
+    let lists = ["command", "args"].map(|field| container[field].as_array());
+    let words = lists
+        .into_iter()
+        .flatten()
+        .flatten()
+        .filter_map(Value::as_str);
+    let mut first = words.take(2).enumerate();
+    first.any(|(position, word)| word.ends_with("server") || position == 0 && word.starts_with('-'))
 }
 
 /// Returns the Services of the members that the StatefulSet lists, if it is one of them and others are in other namespaces.

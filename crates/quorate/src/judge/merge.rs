@@ -4,7 +4,7 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
-use operators::codes::MALFORMED;
+use operators::codes::{BUDGET_SELECTS_NOTHING, MALFORMED};
 use policy::ensemble::ENSEMBLE_SUBJECT;
 use serde_json::{Value, json};
 use sources::{Content, Input, Place};
@@ -41,6 +41,11 @@ pub(crate) fn join(reports: Vec<Report>, all: &mut Report) {
             if let Some(other) = &mut other {
                 other.created_sets.append(&mut diagnostic.created_sets);
                 diagnostic.created_sets.clone_from(&other.created_sets);
+                // This budget is in no system. Only the request for the workload says which system has the finding.
+                if diagnostic.code == BUDGET_SELECTS_NOTHING {
+                    other.judged = other.judged.take().or(diagnostic.judged.take());
+                    diagnostic.judged.clone_from(&other.judged);
+                }
             }
             match other {
                 Some(other) if other.policy != diagnostic.policy => {

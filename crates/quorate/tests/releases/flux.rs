@@ -247,3 +247,39 @@ fn a_single_value_from_a_config_map_is_used() {
         ["apps/app.yaml:12 data/keeper"]
     );
 }
+
+#[test]
+fn a_note_about_the_output_of_a_chart_is_at_its_release() {
+    if !has_program(&["helm"]) {
+        return;
+    }
+    let release = "# The file could declare many releases.
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: web }
+spec:
+  chart: { spec: { chart: ./web, sourceRef: { kind: GitRepository, name: flux-system } } }
+";
+    let files = [
+        ("release.yaml", release),
+        (
+            "web/Chart.yaml",
+            "{ apiVersion: v2, name: web, version: 1.0.0 }",
+        ),
+        (
+            "web/templates/a.yaml",
+            "kind: Broken\nmetadata: { name: a }\n",
+        ),
+    ];
+    let report = check(folder(&files).path(), &["."]);
+
+    let note = &report["notes"][0];
+    assert!(
+        note["message"]
+            .as_str()
+            .unwrap()
+            .contains("not a Kubernetes object"),
+        "{note}"
+    );
+    assert_eq!(note["line"], 2);
+}

@@ -434,6 +434,14 @@ impl<'a> Releases<'a> {
                         release.name
                     ));
                 }
+                // The input may declare many releases.
+                for note in loaded
+                    .notes
+                    .iter_mut()
+                    .filter(|note| note.place.location.is_none())
+                {
+                    note.place = release.place.clone();
+                }
                 if let Chart::Folder(folder, _) = &release.chart {
                     deployment.used.extend(fs::canonicalize(folder));
                 }

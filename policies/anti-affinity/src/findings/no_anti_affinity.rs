@@ -15,11 +15,19 @@ pub(crate) const RULE: Rule<AntiAffinity> = Rule {
     check,
 };
 
+/// The place of a rule that is indented too far.
+const MISPLACED: &str = "spec.template.spec.affinity.nodeAffinity.podAntiAffinity";
+
 fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()? {
         if let Cause::NoRule = flaw.cause {
             let members = view.placement.set.replicas;
-            findings.push(view.shared_node(flaw, all_members(members) + " may run on one node"));
+            let mut reason = all_members(members) + " may run on one node";
+            if view.object.value_at(MISPLACED).is_some() {
+                reason +=
+                    ": podAntiAffinity is indented under nodeAffinity, where it has no effect";
+            }
+            findings.push(view.shared_node(flaw, reason));
         }
     }
     Ok(())

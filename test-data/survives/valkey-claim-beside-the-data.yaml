@@ -1,0 +1,23 @@
+# Bitnami's image writes to /bitnami/valkey/data, so the claim stays empty.
+# verdict: cache fullRestart fails|unknown
+# says: /bitnami/valkey/data
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: cache }
+spec:
+  replicas: 1
+  serviceName: cache
+  selector: { matchLabels: { app: cache } }
+  template:
+    metadata: { labels: { app: cache } }
+    spec:
+      containers:
+      - name: valkey
+        image: bitnamilegacy/valkey:8.0
+        readinessProbe: { tcpSocket: { port: 6379 } }
+        volumeMounts: [{ name: data, mountPath: /data }]
+  volumeClaimTemplates:
+  - metadata: { name: data }
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: { requests: { storage: 1Gi } }
