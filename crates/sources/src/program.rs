@@ -176,7 +176,17 @@ fn reason(errors: &str) -> Option<String> {
     // kustomize repeats the path of each base before the error itself.
     let text = without_frame(text, "recursed accumulation of path '").unwrap_or(text);
     let text = without_frame(text, "couldn't make target for path '").unwrap_or(text);
-    Some(text.chars().take(SHOWN).collect())
+    Some(shortened(text))
+}
+
+/// Returns the beginning and the end of a long error. The place comes first, and the cause last.
+fn shortened(text: &str) -> String {
+    let letters: Vec<char> = text.chars().collect();
+    if letters.len() <= SHOWN {
+        return text.to_owned();
+    }
+    let ends = [&letters[..SHOWN / 2], &letters[letters.len() - SHOWN / 2..]];
+    ends.map(String::from_iter).join(" ... ")
 }
 
 /// Returns the text behind the last path that `frame` introduces.
@@ -231,6 +241,15 @@ mod tests {
                 "Error: zk/a.yaml:1:13\n  executing \"a\" at <.b>:\n    nil pointer\n\nUse --debug"
             ),
             "zk/a.yaml:1:13: nil pointer"
+        );
+        let long = told(&format!(
+            "Error: a.yaml:1: {}nil pointer",
+            "error calling tpl: ".repeat(99)
+        ));
+        assert!(
+            long.starts_with("a.yaml:1: ")
+                && long.ends_with("nil pointer")
+                && long.len() < 2 * SHOWN
         );
         assert_eq!(reason("\n# Warning\n"), None);
     }

@@ -1,7 +1,7 @@
 //! One file for each finding, with its page beside it.
 
 pub(crate) mod blocks_drains;
-mod budget_selects_nothing;
+pub(crate) mod budget_selects_nothing;
 mod evicts_unready_members;
 mod forgets_emptied_sets;
 mod has_no_effect;
