@@ -1,4 +1,4 @@
-# The operator creates no StatefulSet if envConfig runs a command.
+# Both the CRD and the operator refuse an envConfig that runs a command.
 # verdict: queue all fails
 # finding: error operator-refuses
 apiVersion: rabbitmq.com/v1beta1

@@ -76,6 +76,7 @@ pub(crate) fn models() -> Vec<Model> {
                 "spec.useTemplates",
                 &[Fact::PerNode, Fact::PerZone, Fact::Data, Fact::Readiness],
             ),
+            Unread::new("spec.suspend", &[Fact::Updated]),
             Unread::new("spec.troubleshoot", PROBE),
         ],
         create: Box::new(|resource, _| create(product, resource)),

@@ -94,11 +94,16 @@ pub(crate) fn models() -> Vec<Model> {
         ])
         .not_reading("spec.pause", &[Fact::Running])
         .not_reading("spec.replsets[].hookScript", &[Fact::Data, Fact::Rejoins])
+        .not_reading("spec.replsets[].readinessProbe.exec", &[Fact::Readiness])
         .not_reading("spec.replsets[].replsetOverrides", &[Fact::Tolerated])
         .not_reading("spec.schedulerName", PLACEMENT)
         .not_reading(
             "spec.sharding.configsvrReplSet.hookScript",
             &[Fact::Data, Fact::Rejoins],
+        )
+        .not_reading(
+            "spec.sharding.configsvrReplSet.readinessProbe.exec",
+            &[Fact::Readiness],
         )
         .not_reading(
             "spec.sharding.configsvrReplSet.replsetOverrides",

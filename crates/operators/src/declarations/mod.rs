@@ -13,7 +13,6 @@ mod mariadb;
 mod minio;
 mod mysql;
 mod opstree;
-mod opstree_cluster;
 mod patroni;
 mod rabbitmq;
 mod redpanda;
@@ -52,10 +51,10 @@ const ALL: &[Declaration] = &[
     mariadb::MARIADB,
     minio::TENANT,
     mysql::CLUSTER,
-    opstree::REPLICATION,
-    opstree::SENTINEL,
+    opstree::cluster::CLUSTER,
+    opstree::replication::REPLICATION,
+    opstree::sentinel::SENTINEL,
     opstree::STANDALONE,
-    opstree_cluster::CLUSTER,
     rabbitmq::CLUSTER,
     redpanda::REDPANDA,
     scylla::CLUSTER,

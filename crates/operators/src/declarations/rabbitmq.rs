@@ -51,7 +51,7 @@ const SERVERS: Part = Part {
         (AFFINITY, ".template.spec.affinity"),
         (LABELS, ".template.metadata.labels"),
         (NODE_SELECTOR, ".template.spec.nodeSelector"),
-        ("spec.template.spec.schedulerName", ".template.spec.schedulerName"),
+        (SCHEDULER, ".template.spec.schedulerName"),
         ("spec.podManagementPolicy", ".podManagementPolicy"),
     ],
     storage: &[

@@ -11,6 +11,7 @@ const CLAIM: &str = "spec.dataStorage.persistent";
 const HOST_PATH: &str = "spec.dataStorage.ephemeral.hostPath";
 const METHOD: &str = "spec.updateStrategy.method";
 const PER_SHARD: &str = "spec.updateStrategy.managed.maxShardReplicasUnavailable";
+const START_ORDER: &str = "spec.customSolrKubeOptions.statefulSetOptions.podManagementPolicy";
 const ENSEMBLE: &str = "{name}-solrcloud-zookeeper";
 
 #[rustfmt::skip]
@@ -75,6 +76,7 @@ const SOLR: Part = Part {
             Then::ReadyTooEarly(&[], "set spec.updateStrategy.method to Managed"),
         ),
         (&[Set(PER_SHARD), IsNot(PER_SHARD, &["1"])], Then::Unread(&[Updated])),
+        (&[Is(START_ORDER, &["OrderedReady"]), Several], Then::Unread(&[Restarts])),
     ],
     finish: fill_selectors,
     ..PART

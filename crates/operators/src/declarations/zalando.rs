@@ -31,7 +31,11 @@ pub(super) const POSTGRESQL: Declaration = Declaration {
         members: Members::new(&[INSTANCES], 0),
         selector: &[("application", "spilo"), ("cluster-name", "{name}")],
         labels: &[("team", "{spec.teamId}")],
-        fields: &[(SPREAD, "spec.topologySpreadConstraints"), (NODE_AFFINITY, "spec.nodeAffinity")],
+        fields: &[
+            (SPREAD, "spec.topologySpreadConstraints"),
+            (NODE_AFFINITY, "spec.nodeAffinity"),
+            (SCHEDULER, "spec.schedulerName"),
+        ],
         budget: &[(
             &[Test(has_budget)],
             Budget { name: "postgres-{name}-pdb", default: Limit::MinAvailable(1), ..BUDGET },

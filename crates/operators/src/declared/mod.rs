@@ -37,6 +37,8 @@ pub(crate) const AFFINITY: &str = "spec.template.spec.affinity";
 pub(crate) const ANTI_AFFINITY: &str = "spec.template.spec.affinity.podAntiAffinity";
 /// The node affinity of the pods.
 pub(crate) const NODE_AFFINITY: &str = "spec.template.spec.affinity.nodeAffinity";
+/// The scheduler of the pods.
+pub(crate) const SCHEDULER: &str = "spec.template.spec.schedulerName";
 /// The node selector of the pods.
 pub(crate) const NODE_SELECTOR: &str = "spec.template.spec.nodeSelector";
 

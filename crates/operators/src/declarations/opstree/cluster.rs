@@ -3,10 +3,8 @@
 use policy::Statement;
 use workload::Path;
 
-use super::opstree::{
-    CLAIM, CONFIG_MAP, GROUP, ONLY_PINGS, OPERATOR, SERVERS, SETTINGS, SIZE, relabel,
-};
-use super::prelude::*;
+use super::{CLAIM, CONFIG_MAP, GROUP, ONLY_PINGS, OPERATOR, SERVERS, SETTINGS, SIZE, relabel};
+use crate::declarations::prelude::*;
 
 const PAIRS: &str =
     "a leader and its follower are on different nodes, and are not evicted together";
@@ -14,7 +12,7 @@ const PERSISTS: &str = "spec.persistenceEnabled";
 const KEEPS_STATE: &str = "spec.storage.nodeConfVolume";
 
 #[rustfmt::skip]
-pub(super) const CLUSTER: Declaration = Declaration {
+pub(crate) const CLUSTER: Declaration = Declaration {
     operator: OPERATOR,
     group: GROUP,
     kind: "RedisCluster",

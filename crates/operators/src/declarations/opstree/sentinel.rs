@@ -1,0 +1,56 @@
+//! The `RedisSentinel` of Opstree's operator, read from `internal/k8sutils/redis-sentinel.go`.
+
+use policy::Statement;
+
+use super::{GROUP, OPERATOR, SERVERS, SUMMARY, relabel};
+use crate::declarations::prelude::*;
+
+#[rustfmt::skip]
+pub(crate) const SENTINEL: Declaration = Declaration {
+    operator: OPERATOR,
+    group: GROUP,
+    kind: "RedisSentinel",
+    summary: Summary { storage: "not needed", ..SUMMARY },
+    parts: &[SENTINELS],
+};
+
+#[rustfmt::skip]
+pub(super) const SENTINELS: Part = Part {
+    name: "{name}-{part}",
+    label: |_| Ok("sentinel".into()),
+    runs: ("redis-sentinel", &[]),
+    selector: &[("app", "{name}-{part}"), ("redis_setup_type", "sentinel"), ("role", "sentinel")],
+    storage: &[(
+        ALWAYS,
+        Storage::NotNeeded("a new sentinel gets its configuration from the operator"),
+    )],
+    rules: &[],
+    unread: &[("spec.readinessProbe.exec", &[Readiness])],
+    finish: |place, set| need_quorum(place, set, "spec.redisSentinelConfig.quorum"),
+    also_reads: &["spec.redisSentinelConfig.quorum"],
+    ..SERVERS
+};
+
+/// States that a failover needs the number of sentinels in `field`, if that is more than their majority.
+pub(super) fn need_quorum(
+    place: &Place<'_>,
+    set: Created,
+    field: &'static str,
+) -> Result<Created, FieldError> {
+    let (set, field) = (relabel(place, set)?, place.dig(field)?);
+    let quorum = field
+        .string()?
+        .and_then(|text| text.parse::<i32>().ok())
+        .map_or(2, i64::from);
+    let majority = policy::quorum::majority(place.members);
+    if quorum <= majority {
+        return Ok(set);
+    }
+    let reason = format!("a failover needs {quorum} sentinels");
+    let statement = Statement::number(Tolerated, (place.members - quorum).max(0), reason);
+    Ok(set.state(
+        statement
+            .improved_by(format!("set {} to {majority}", field.path()))
+            .at(field.path()),
+    ))
+}
