@@ -102,12 +102,16 @@ fn system(position: usize, system: &System) -> Result<Statics, String> {
     if group.is_some() && *model == Model::None {
         return Err("a system that does not vote has no groups".to_owned());
     }
-    let liveness = system
-        .liveness
-        .as_ref()
-        .map(|Liveness { advised, note, .. }| {
-            format!("Liveness {{ advised: {advised}, note: {note:?} }}")
-        });
+    let liveness = system.liveness.as_ref().map(
+        |Liveness {
+             advised,
+             note,
+             path,
+             ..
+         }| {
+            format!("Liveness {{ advised: {advised}, note: {note:?}, path: {path:?} }}")
+        },
+    );
     let liveness = option(liveness);
     let copying = system.copying.as_ref().map(|Copying { exec, unless, .. }| {
         format!("Copying {{ commands: &{exec:?}, unless: {unless:?} }}")

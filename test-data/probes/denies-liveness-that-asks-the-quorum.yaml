@@ -2,6 +2,8 @@
 expect: deny
 findings:
 - error liveness-asks-quorum /spec/template/spec/containers/0/livenessProbe/httpGet/path
+patches:
+  liveness-asks-quorum: [{"op": "replace", "path": "/spec/template/spec/containers/0/livenessProbe/httpGet/path", "value": "/health?exclude=NOSPACE&serializable=true"}]
 facts:
   liveness-asks-quorum: [{"container":"etcd","probe":"liveness","system":"etcd"}]
 ---

@@ -275,6 +275,7 @@ pub(crate) struct Copying {
 pub(crate) struct Liveness {
     pub(crate) advised: bool,
     pub(crate) note: String,
+    pub(crate) path: Option<String>,
     pub(crate) source: String,
 }
 

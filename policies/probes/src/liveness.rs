@@ -90,15 +90,21 @@ impl Concern {
 }
 
 /// Returns the edits that make a liveness probe ask only whether the port answers. They remove the probe if the vendor advises against one.
-/// There are none if the vendor names a better one.
+/// If the vendor names a better probe, they set its path, or there are none.
 pub(crate) fn ask_port(
     view: &View<'_>,
     container: &ProbedContainer<'_>,
     liveness: &Probe<'_>,
 ) -> Result<Vec<Edit>, FieldError> {
     let path = |field| Kind::Liveness.path(field);
+    let right_path = container
+        .advice_on_liveness()
+        .and_then(|vendor| vendor.path);
     Ok(match liveness.handler()? {
         _ if unwise(view, container).is_some() => vec![Edit::remove(path(""))],
+        Some(Handler::HttpGet(_)) if right_path.is_some() => {
+            vec![Edit::set(path("httpGet.path"), right_path)]
+        }
         Some(Handler::HttpGet(get)) if container.right_liveness().is_none() => {
             vec![
                 Edit::remove(path("httpGet")),

@@ -103,6 +103,8 @@ pub struct Liveness {
     pub advised: bool,
     /// The reason, or the right probe, as a part of a message: without capital and full stop.
     pub note: &'static str,
+    /// The right HTTP path, if there is one that every version answers.
+    pub path: Option<&'static str>,
 }
 
 /// A command that a server can refuse.
