@@ -1918,6 +1918,11 @@ spec:
         told.contains("kubectl delete statefulset etcd --namespace infra --cascade=orphan"),
         "{told}"
     );
+    let (_, diff) = quorate(
+        folder.path(),
+        &["fix", "etcd.yaml", "--diff", "--first-install"],
+    );
+    assert!(diff.contains("+  podManagementPolicy: Parallel"), "{diff}");
     assert!(
         !fs::read_to_string(folder.path().join("etcd.yaml"))
             .unwrap()

@@ -79,6 +79,12 @@ impl Facts {
         }
     }
 
+    /// Returns the evidence of one row.
+    pub(super) fn of_row(&mut self, disruption: Disruption) -> &mut [Evidence] {
+        let row = self.rows.iter_mut().find(|row| row.0 == disruption);
+        row.map_or(&mut [], |(_, all)| all)
+    }
+
     /// Lets the word of the owner replace doubts, risks and worst cases. It does not replace what the manifests prove.
     pub(super) fn settle(&mut self, word: &Evidence) {
         let gives_way = |known: &Evidence| match known.effect {

@@ -11,7 +11,7 @@ use crate::config::settled::SettledFact;
 use crate::deployment::applied::Applied;
 use crate::map::facts::Facts;
 use crate::map::row::{Shape, missing};
-use crate::map::{around, causes, created, members, small_cluster};
+use crate::map::{around, causes, created, members, room, small_cluster};
 use crate::model::diagnostic::Diagnostic;
 use crate::model::evidence::{Evidence, Source};
 use crate::model::report::Report;
@@ -128,6 +128,10 @@ impl Gatherer<'_> {
         }
 
         small_cluster::state(self.configured.size, system.members, &mut facts);
+        if let Some(members) = system.members {
+            let zones = around::zones_of_volumes(system, self.applied, self.configured.size);
+            room::fit_advice(self.configured.size, zones, members, &mut facts);
+        }
         for settled in &self.configured.settled {
             if settled.is_about(system) {
                 facts.settle(&settled.evidence());

@@ -11,6 +11,7 @@ pub(crate) mod gather;
 mod holds;
 mod members;
 pub(crate) mod nodes;
+mod room;
 mod row;
 pub(crate) mod small_cluster;
 pub(crate) mod state;

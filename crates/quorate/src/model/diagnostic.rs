@@ -66,6 +66,8 @@ pub struct Diagnostic {
     pub creates: Option<Value>,
     /// The way in which `quorate fix` removes it.
     pub(crate) repair: Repair,
+    /// The reason why Kubernetes refuses the changed values of a chart for an object that exists.
+    pub(crate) refusal: Option<String>,
     /// The room that the cluster needs only after the fix.
     pub(crate) needs: Needs,
     /// The values of a chart that remove it, as a file of values has them.
@@ -174,6 +176,7 @@ impl Diagnostic {
             edits: Vec::new(),
             creates: None,
             repair: Repair::default(),
+            refusal: None,
             needs: Needs::default(),
             values: None,
             hidden: None,

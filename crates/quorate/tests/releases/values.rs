@@ -296,6 +296,14 @@ fn the_map_names_the_value_for_zones() {
         ),
         "{map}"
     );
+
+    let two_zones = format!("{CONFIGURED}environments: {{ '*': {{ zones: 2 }} }}\n");
+    fs::write(repository.path().join("quorate.yaml"), two_zones).unwrap();
+    let map = run(&repository, &["map", "--exclude", "charts"]);
+    assert!(
+        map.contains("has 2 of the 3 zones") && !map.contains("minDomains"),
+        "{map}"
+    );
 }
 
 #[test]
@@ -314,5 +322,155 @@ fn a_finding_in_a_packed_dependency_points_to_its_value() {
     assert_eq!(
         read(&repository, "values.yaml"),
         values.replace("replicas: 4", "replicas: 5")
+    );
+}
+
+#[test]
+fn only_a_first_install_gets_a_value_that_changes_the_claims() {
+    if !has_program(&["helm"]) {
+        return;
+    }
+    let old = format!("{SOUND}  persistence:\n    enabled: false\n");
+    let repository = repository(&[("quorate.yaml", CONFIGURED), ("zk.yaml", &old)]);
+
+    let output = run(&repository, &["fix", "--exclude", "charts"]);
+    assert!(output.contains("use --first-install"), "{output}");
+    assert_eq!(read(&repository, "zk.yaml"), old);
+
+    run(
+        &repository,
+        &["fix", "--exclude", "charts", "--first-install"],
+    );
+    assert_eq!(read(&repository, "zk.yaml"), old.replace("false", "true"));
+}
+
+#[test]
+fn a_folder_with_only_the_configuration_and_values_is_an_input() {
+    if !has_program(&["helm"]) {
+        return;
+    }
+    let configuration = CONFIGURED.replace("charts/", "../charts/");
+    let repository = repository(&[("own/quorate.yaml", &configuration), ("own/zk.yaml", SOUND)]);
+
+    let report = check(&repository.path().join("own"), &[]);
+    assert_eq!(report["problems"], json!([]));
+    assert_eq!(report["systems"][0]["members"], 3, "{report}");
+}
+
+#[test]
+fn probes_ask_the_port_of_a_service_if_that_cannot_stop_a_start() {
+    if !has_program(&["helm"]) || !has_program(&["kustomize", "kubectl"]) {
+        return;
+    }
+    let repository = repository(&[
+        ("parallel/zk.yaml", &helm_release("probes", "")),
+        (
+            "ordered/zk.yaml",
+            &helm_release("probes", "  values: { policy: OrderedReady }\n"),
+        ),
+    ]);
+    run(&repository, &["fix", "parallel"]);
+    run(&repository, &["fix", "ordered"]);
+
+    // The first port of each container is not for clients.
+    let parallel = read(&repository, "parallel/zk.yaml");
+    assert!(
+        parallel.contains("customLivenessProbe:") && parallel.contains("port: 2181"),
+        "{parallel}"
+    );
+    assert!(
+        parallel.contains("readinessProbe:") && parallel.contains("port: 9000"),
+        "{parallel}"
+    );
+    assert_eq!(advice(&repository, &["parallel"]), [""; 0]);
+
+    let left = advice(&repository, &["ordered"]);
+    assert!(
+        matches!(&left[..], [line] if line.starts_with("missing-readiness, false") && line.contains("an example")),
+        "{left:#?}"
+    );
+}
+
+#[test]
+fn an_overlay_gets_a_patch_if_another_one_does_not_need_the_change() {
+    if !has_program(&["helm"]) || !has_program(&["kustomize", "kubectl"]) {
+        return;
+    }
+    let base = helm_release("switches", "  values:\n    server:\n      members: 3\n");
+    let dev = "resources: [../base]\npatches:\n- target: { kind: HelmRelease }\n  patch: |\n    \
+               - { op: replace, path: /spec/values/server/members, value: 1 }\n";
+    let repository = repository(&[
+        ("apps/base/kustomization.yaml", "resources: [zk.yaml]\n"),
+        ("apps/base/zk.yaml", &base),
+        ("apps/dev/kustomization.yaml", dev),
+        ("apps/prod/kustomization.yaml", "resources: [../base]\n"),
+    ]);
+    let output = run(&repository, &["fix", "apps"]);
+
+    assert_eq!(read(&repository, "apps/base/zk.yaml"), base, "{output}");
+    assert_eq!(
+        read(&repository, "apps/dev/kustomization.yaml"),
+        dev,
+        "{output}"
+    );
+    let left = advice(&repository, &["apps"]);
+    let single = "too-few-members, false: set server.members: 3 (apps/dev/kustomization.yaml:5); after this change alone";
+    assert!(
+        matches!(&left[..], [line] if line.starts_with(single)),
+        "{left:#?}{output}"
+    );
+}
+
+#[test]
+fn a_chart_of_a_kustomization_gets_values_and_patches() {
+    if !has_program(&["helm"]) || !has_program(&["kustomize", "kubectl"]) {
+        return;
+    }
+    let base = |chart: &str, more: &str| {
+        format!(
+            "helmGlobals: {{ chartHome: ../../charts }}\nhelmCharts:\n- name: {chart}\n  releaseName: zk\n{more}"
+        )
+    };
+    let fixed = |base: &str| {
+        let repository = repository(&[
+            ("apps/base/kustomization.yaml", base),
+            ("apps/base/values.yaml", "# none\n"),
+            (
+                "apps/prod/kustomization.yaml",
+                "resources: [../base]\nnamespace: data\nnamePrefix: prod-\n",
+            ),
+        ]);
+        run(&repository, &["fix", "apps"]);
+        let files = ["kustomization", "values"]
+            .map(|name| read(&repository, &format!("apps/base/{name}.yaml")));
+        (files, advice(&repository, &["apps"]))
+    };
+
+    let ([_, values], left) = fixed(&base("switches", "  valuesFile: values.yaml\n"));
+    let sound = "# none\nserver:\n  podAntiAffinityPreset: hard\n  pdb:\n    create: true\n";
+    assert_eq!((values.as_str(), left), (sound, Vec::new()));
+
+    let ([kustomization, _], left) = fixed(&base("switches", ""));
+    assert!(
+        kustomization.contains("  valuesInline:\n    server:\n"),
+        "{kustomization}"
+    );
+    assert_eq!(left, [""; 0]);
+
+    let ([kustomization, _], left) = fixed(&base("bare", ""));
+    assert!(kustomization.contains("\npatches:\n"), "{kustomization}");
+    assert!(
+        matches!(&left[..], [line] if line.contains("add this PodDisruptionBudget to the resources")),
+        "{left:#?}"
+    );
+}
+
+#[test]
+fn fix_says_that_a_release_is_not_judged() {
+    let release = helm_release("absent", "");
+    let output = run(&repository(&[("apps/zk.yaml", &release)]), &["fix", "apps"]);
+    assert!(
+        output.contains("1 input or system is not judged"),
+        "{output}"
     );
 }

@@ -13,7 +13,7 @@ use crate::model::paths::{absolute, relative};
 use crate::model::reason::{Cause, Reason};
 
 /// The names of the file that makes a folder a kustomization.
-pub(crate) const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+pub const FILES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// The annotation by which kustomize says where an object comes from.
 pub(crate) const ORIGIN: &str = "config.kubernetes.io/origin";

@@ -12,13 +12,14 @@ use crate::helm::charts::{ChartName, Charts, unpack};
 use crate::helm::dependencies;
 use crate::helm::template::{self, HelmOptions};
 use crate::kustomize::file::Kustomization;
+use crate::model::inflated::InflatedChart;
 use crate::model::reason::{Cause, Reason};
 
 /// The copies of kustomizations in which rendered charts are resources.
 #[derive(Default)]
 pub(crate) struct Inflated {
-    /// The files of the rendered charts, as if they lay beside the kustomization, each with the file of the kustomization.
-    pub(crate) rendered: Vec<(PathBuf, PathBuf)>,
+    /// The files of the rendered charts, as if they lay beside the kustomization, each with its entry.
+    pub(crate) rendered: Vec<(PathBuf, InflatedChart)>,
     /// The ways in which the rendered charts may differ from the wanted ones.
     pub(crate) others: Vec<String>,
 }
@@ -77,10 +78,17 @@ pub(crate) fn copy(
             // Kustomize refuses an empty file.
             if !text.trim_ascii().is_empty() {
                 let name = format!("rendered-chart-{index}.yaml");
-                fs::write(copy.with_file_name(&name), text)?;
+                fs::write(copy.with_file_name(&name), &text)?;
+                let entry = InflatedChart {
+                    kustomization: layer.file.clone(),
+                    index,
+                    local: local_chart(layer, chart, repository),
+                    namespace: namespace(&layers[0], layer, chart).map(str::to_owned),
+                    text,
+                };
                 inflated
                     .rendered
-                    .push((layer.file.with_file_name(&name), layer.file.clone()));
+                    .push((layer.file.with_file_name(&name), entry));
                 resources.push(json!(name));
             }
         }
@@ -121,10 +129,7 @@ fn render(
             format!("`{release}` is no name for a release of Helm").into(),
         ));
     }
-    let local = layer
-        .local_chart(chart)
-        .filter(|chart| chart.starts_with(repository) || chart.starts_with(folder));
-    let source = if let Some(local) = local {
+    let source = if let Some(local) = local_chart(layer, chart, repository) {
         dependencies::complete(&local, &scratch.path().join("chart"), charts)
             .map_err(Failure::Missing)?
     } else {
@@ -168,13 +173,7 @@ fn render(
     if chart["skipTests"] == true {
         arguments.push("--skip-tests".into());
     }
-    let fields = [chart, layer.value(), root.value()];
-    if let Some(namespace) = fields.iter().find_map(|value| {
-        value
-            .get("namespace")?
-            .as_str()
-            .filter(|value| !value.is_empty())
-    }) {
+    if let Some(namespace) = namespace(root, layer, chart) {
         arguments.push(format!("--namespace={namespace}").into());
     }
     arguments.extend(
@@ -195,6 +194,21 @@ fn render(
             Failure::Other(Reason::new(Cause::HelmFails, text))
         },
     )
+}
+
+fn local_chart(layer: &Kustomization, chart: &Value, repository: &Path) -> Option<PathBuf> {
+    let folder = layer.local_chart(chart);
+    folder.filter(|folder| folder.starts_with(repository) || folder.starts_with(layer.folder()))
+}
+
+fn namespace<'a>(
+    root: &'a Kustomization,
+    layer: &'a Kustomization,
+    chart: &'a Value,
+) -> Option<&'a str> {
+    let fields = [chart, layer.value(), root.value()].into_iter();
+    let mut names = fields.filter_map(|fields| fields["namespace"].as_str());
+    names.find(|name| !name.is_empty())
 }
 
 /// Returns the name of a chart in a repository.

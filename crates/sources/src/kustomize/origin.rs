@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::kustomize::file::{Kustomization, ORIGIN, documents, shown};
 use crate::kustomize::inflate::Inflated;
+use crate::model::inflated::InflatedChart;
 use crate::model::json::list;
 use crate::model::object::{Object, Written};
 use crate::model::paths::absolute;
@@ -27,6 +28,8 @@ pub(crate) struct BuiltFrom {
     patches: Vec<Patch>,
     /// The resources, by file.
     resources: HashMap<PathBuf, Vec<Arc<Document>>>,
+    /// The rendered charts, each with the document that stands for its objects in `resources`.
+    charts: Vec<(InflatedChart, Arc<Document>)>,
     /// Whether parts of the kustomization are missing.
     is_partial: bool,
     /// The ways in which the rendered charts may differ from the wanted ones.
@@ -51,6 +54,7 @@ impl BuiltFrom {
             around,
             patches,
             resources: HashMap::new(),
+            charts: Vec::new(),
             is_partial: false,
             other_charts: Vec::new(),
         }
@@ -63,17 +67,14 @@ impl BuiltFrom {
 
     /// Adds rendered charts. A person edits the kustomization that names them.
     pub(crate) fn with_charts(mut self, inflated: Inflated) -> Self {
-        let file = |file: &Path| {
-            documents(file, &shown(file, &self.given))
-                .into_iter()
-                .map(Arc::new)
-                .collect()
-        };
-        self.resources = inflated
-            .rendered
-            .into_iter()
-            .map(|(rendered, by)| (rendered, file(&by)))
-            .collect();
+        for (rendered, chart) in inflated.rendered {
+            let file = &chart.kustomization;
+            let all = documents(file, &shown(file, &self.given)).into_iter();
+            let all: Vec<_> = all.map(Arc::new).collect();
+            self.charts
+                .extend(all.first().map(|first| (chart, Arc::clone(first))));
+            self.resources.insert(rendered, all);
+        }
         self.other_charts = inflated.others;
         self
     }
@@ -221,6 +222,13 @@ impl RenderedFrom for BuiltFrom {
             value: document.value.clone(),
         };
         [resource].into_iter().chain(patches).map(layer).collect()
+    }
+
+    fn inflated_by(&self, resource: &Self::File) -> Option<(&InflatedChart, &Document)> {
+        let resource = resource.as_ref()?;
+        let mut charts = self.charts.iter();
+        let (chart, document) = charts.find(|(_, document)| Arc::ptr_eq(document, resource))?;
+        Some((chart, document))
     }
 
     fn is_partial(&self) -> bool {

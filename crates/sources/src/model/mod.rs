@@ -1,6 +1,7 @@
 //! The types that all sources share.
 
 pub(crate) mod fault;
+pub(crate) mod inflated;
 pub(crate) mod input;
 pub(crate) mod json;
 pub(crate) mod loaded;

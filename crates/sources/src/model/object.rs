@@ -7,6 +7,7 @@ use serde_json::Value;
 use workload::kind::split_api_version;
 
 use crate::model::fault::Fault;
+use crate::model::inflated::InflatedChart;
 use crate::model::input::STDIN;
 use crate::model::place::Place;
 use crate::model::reason::Reason;
@@ -65,6 +66,11 @@ pub(crate) trait Origin: Send + Sync {
     /// See [`Object::layers`].
     fn layers(&self, _: &Object) -> Vec<Written> {
         Vec::new()
+    }
+
+    /// Returns the entry of `helmCharts` that has rendered the object, and the document of its kustomization.
+    fn inflated_by(&self) -> Option<(&InflatedChart, &manifest::Document)> {
+        None
     }
 
     /// Returns whether other objects of the same origin could not be rendered.

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use manifest::{Location, Source};
+use manifest::{Document, Location, Source};
 use serde_json::Value;
 
+use crate::model::inflated::InflatedChart;
 use crate::model::input::Input;
 use crate::model::loaded::Loaded;
 use crate::model::note::{Note, NoteKind};
@@ -50,6 +51,11 @@ pub(crate) trait RenderedFrom: Send + Sync + 'static {
         Vec::new()
     }
 
+    /// See [`Origin::inflated_by`].
+    fn inflated_by(&self, _: &Self::File) -> Option<(&InflatedChart, &Document)> {
+        None
+    }
+
     /// Returns whether some objects could not be rendered.
     fn is_partial(&self) -> bool {
         false
@@ -75,6 +81,10 @@ impl<F: RenderedFrom> Origin for RenderedOrigin<F> {
 
     fn layers(&self, object: &Object) -> Vec<Written> {
         self.files.layers(object, &self.file)
+    }
+
+    fn inflated_by(&self) -> Option<(&InflatedChart, &Document)> {
+        self.files.inflated_by(&self.file)
     }
 
     fn is_partial(&self) -> bool {

@@ -139,14 +139,16 @@ impl Installation {
         let releases = Releases::new(inputs, options, Repository::new(&[]));
         releases.release(self.input, &self.with(values), DEPTH, &mut deployment);
 
-        match deployment.failures.into_iter().next() {
-            Some(failure) => Err(failure.text),
-            None => Ok(deployment
-                .loaded
-                .into_iter()
-                .flat_map(|part| part.objects)
-                .collect()),
+        if let Some(failure) = deployment.failures.into_iter().next() {
+            return Err(failure.text);
         }
+
+        let parts = deployment.loaded.into_iter();
+        let objects: Vec<_> = parts.flat_map(|part| part.objects).collect();
+        Ok(match &self.unchanged {
+            Some(unchanged) => unchanged.rebuilt(&self.release, &self.objects, &objects),
+            None => objects,
+        })
     }
 }
 
@@ -222,6 +224,11 @@ impl<'a> Releases<'a> {
             loaded[position] =
                 Loaded::only_note(position, &inputs[position], NoteKind::Skipped, message);
             loaded[position].is_used_by_releases = true;
+        }
+        for own in &*loaded {
+            releases
+                .installations
+                .extend(Installation::of_kustomizations(&own.objects));
         }
         Expanded {
             missing: releases.missing,
@@ -469,6 +476,7 @@ impl<'a> Releases<'a> {
                         objects: loaded.objects.clone(),
                         input,
                         release: release.clone(),
+                        unchanged: None,
                     });
                 }
                 deployment.loaded.push(loaded);
@@ -685,6 +693,7 @@ impl<'a> Releases<'a> {
                     objects: loaded.objects.clone(),
                     input: position,
                     release,
+                    unchanged: None,
                 };
                 return (loaded, Some(installation));
             }

@@ -11,18 +11,21 @@ use crate::kustomize::build::RenderOptions;
 use crate::model::object::Object;
 use crate::model::paths::absolute;
 use crate::model::place::Place;
+use crate::releases::inflated::{self, Unchanged};
 use crate::releases::origin::{contents, own_values};
 use crate::releases::release::{Chart, Release};
 use crate::releases::values::{Given, Holder, Values};
 
 /// A chart with the values of its owner, and the objects that it yields.
 pub struct Installation {
-    /// The object that declares it, such as a `HelmRelease`. `None` for a chart that is an input by itself.
+    /// The object that declares it, such as a `HelmRelease`. `None` for a chart that is an input by itself, or in a kustomization.
     pub deployer: Option<Arc<Object>>,
     /// Its objects, as they are applied.
     pub objects: Vec<Arc<Object>>,
     pub(super) input: usize,
     pub(super) release: Release,
+    /// Present if it is an entry of `helmCharts`.
+    pub(super) unchanged: Option<Unchanged>,
 }
 
 /// Values of a release from one place.
@@ -35,6 +38,28 @@ pub struct Layer {
 }
 
 impl Installation {
+    /// Returns the charts in `helmCharts` that have rendered some of these objects.
+    pub(crate) fn of_kustomizations(objects: &[Arc<Object>]) -> impl Iterator<Item = Self> {
+        let releases = inflated::releases(objects).into_iter();
+        releases.map(|(release, objects)| Self {
+            deployer: None,
+            objects,
+            input: release.place.input,
+            release,
+            unchanged: Some(Unchanged::default()),
+        })
+    }
+
+    /// Returns whether it is an entry of `helmCharts` in a kustomization.
+    pub fn is_in_kustomization(&self) -> bool {
+        self.unchanged.is_some()
+    }
+
+    /// Returns whether it is a chart that is an input by itself.
+    pub fn is_chart_itself(&self) -> bool {
+        self.deployer.is_none() && !self.is_in_kustomization()
+    }
+
     /// Returns the place of its declaration.
     pub fn place(&self) -> &Place {
         &self.release.place
@@ -74,8 +99,19 @@ impl Installation {
     }
 
     /// Returns the path in the chart of the template that has made one of its objects.
-    pub fn template_of(object: &Object) -> Option<&str> {
-        template::template_path(object.fields.text())
+    pub fn template_of<'a>(&'a self, object: &'a Object) -> Option<&'a str> {
+        template::template_path(self.in_chart(object).fields.text())
+    }
+
+    /// Returns the name that the chart gives to one of its objects. A kustomization may add a prefix or a suffix.
+    pub fn name_in_chart<'a>(&'a self, object: &'a Object) -> Option<&'a str> {
+        self.in_chart(object).identity.name.as_deref()
+    }
+
+    fn in_chart<'a>(&'a self, object: &'a Object) -> &'a Object {
+        let unchanged = self.unchanged.as_ref();
+        let source = unchanged.and_then(|all| all.source(&self.release, object));
+        source.unwrap_or(object)
     }
 
     /// Returns its release with more values, which replace all others.

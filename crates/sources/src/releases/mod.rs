@@ -11,6 +11,7 @@ mod flux;
 mod folder_build;
 mod folders;
 mod glob;
+mod inflated;
 pub(crate) mod installation;
 mod k3s;
 mod origin;

@@ -580,6 +580,10 @@ impl Origin for Changed {
         self.object.layers()
     }
 
+    fn inflated_by(&self) -> Option<(&crate::model::inflated::InflatedChart, &manifest::Document)> {
+        self.object.origin.as_ref()?.inflated_by()
+    }
+
     fn document(&self) -> Option<usize> {
         self.object.document().filter(|_| !self.is_edited)
     }

@@ -34,6 +34,8 @@ pub enum Holder {
     Single(Arc<Object>, String),
     /// A file, by its name in reports.
     File(Arc<str>),
+    /// A mapping in a kustomization: the name of its file in reports, and a JSON Pointer.
+    Inline(Arc<str>, String),
     /// A place that the owner cannot edit, such as a file of a packed chart.
     Chart,
 }

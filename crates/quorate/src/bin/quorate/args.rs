@@ -252,6 +252,10 @@ pub(crate) struct FixArgs {
     /// Show the changes, and change no file
     #[arg(long)]
     pub(crate) diff: bool,
+
+    /// Also change fields that Kubernetes refuses to change later, such as volume claims; only for objects that no cluster has yet
+    #[arg(long)]
+    pub(crate) first_install: bool,
 }
 
 /// Download the charts that the manifests name, by your helm, so that check can render them

@@ -26,14 +26,13 @@ pub(crate) enum Purpose {
 impl InputArgs {
     /// Returns the limit for the search for the values of charts.
     pub(crate) fn trials(&self, purpose: &Purpose) -> Trials {
-        Trials::new(match purpose {
-            _ if self.no_trials => 0,
-            Purpose::Baseline => 0,
-            // Each takes about as long as the first rendering.
-            Purpose::Report(_) => 2,
-            Purpose::Map => 6,
-            Purpose::Fix => 24,
-        })
+        match purpose {
+            _ if self.no_trials => Trials::new(0),
+            Purpose::Baseline => Trials::new(0),
+            Purpose::Report(_) => Trials::brief(),
+            Purpose::Map => Trials::new(6),
+            Purpose::Fix => Trials::new(24),
+        }
     }
 
     pub(crate) fn config(&self) -> Result<Config> {

@@ -72,3 +72,29 @@ pub(super) fn statements(
     }
     statements
 }
+
+/// Returns the number of zones in which the volumes of a system can be, if the `StorageClass` of each workload limits them.
+pub(super) fn zones_of_volumes(
+    system: &System,
+    applied: &Applied,
+    size: ClusterSize,
+) -> Option<i64> {
+    let mut classes = applied
+        .cluster
+        .list("storage.k8s.io/v1", "StorageClass", "");
+    classes.find(|class| class.get("allowedTopologies").is_some())?;
+
+    let read = |position: &usize| Workload::read(applied, *position).ok().flatten();
+    let workloads: Vec<_> = system.workloads.iter().filter_map(read).collect();
+    let around = Around {
+        applied,
+        system,
+        workloads: &workloads,
+        size,
+    };
+    // Each workload may have other zones.
+    let zones = workloads
+        .iter()
+        .map(|workload| storage::zones(&around, workload));
+    zones.sum::<Option<i64>>().filter(|zones| *zones > 0)
+}

@@ -49,6 +49,22 @@ pub struct FixedFile<'a> {
 
 /// Returns the changes that fix the findings of a report. `read` returns the text of a file. It changes no file.
 pub fn fixes(report: &Report, read: impl Fn(&str) -> io::Result<String>) -> Fixes<'_> {
+    fixes_by(report, changes, read)
+}
+
+/// Returns the same as [`fixes`] for objects that no cluster has yet. It also changes the fields that Kubernetes refuses to change later.
+pub fn fixes_before_install(
+    report: &Report,
+    read: impl Fn(&str) -> io::Result<String>,
+) -> Fixes<'_> {
+    fixes_by(report, changes_before_install, read)
+}
+
+fn fixes_by(
+    report: &Report,
+    changes: fn(&Diagnostic) -> Option<Changes<'_>>,
+    read: impl Fn(&str) -> io::Result<String>,
+) -> Fixes<'_> {
     // Objects are added behind the changed document. Removing an item moves the items after it, so the last ones go first.
     let mut findings: Vec<&Diagnostic> = report.diagnostics.iter().collect();
     findings.sort_by_key(|finding| {
@@ -76,9 +92,24 @@ pub fn fixes(report: &Report, read: impl Fn(&str) -> io::Result<String>) -> Fixe
 /// A change, with the name of its file and the index of its document.
 type Change<'a> = (&'a str, usize, Rewrite);
 
-/// Returns the changes that fix a finding, or the reason why they must not be made. `None` if it has no fix.
-pub(super) fn changes(finding: &Diagnostic) -> Option<Result<Vec<Change<'_>>, String>> {
-    let changes = match &finding.repair {
+/// The changes that fix a finding, or the reason why they must not be made.
+type Changes<'a> = Result<Vec<Change<'a>>, String>;
+
+/// Returns the changes for an object that may exist in a cluster. `None` if the finding has no fix.
+pub(super) fn changes(finding: &Diagnostic) -> Option<Changes<'_>> {
+    let changes = changes_before_install(finding)?;
+    let refused = refusal(&finding.object, &finding.edits).or_else(|| finding.refusal.clone());
+    Some(match refused {
+        Some(reason) if changes.is_ok() => Err(format!(
+            "{reason}; if it is not installed yet, use --first-install"
+        )),
+        Some(reason) => Err(reason),
+        None => changes,
+    })
+}
+
+fn changes_before_install(finding: &Diagnostic) -> Option<Changes<'_>> {
+    Some(match &finding.repair {
         Repair::Left(reason) => Err(reason.clone()),
         Repair::Elsewhere(changes) => Ok(changes
             .iter()
@@ -91,8 +122,7 @@ pub(super) fn changes(finding: &Diagnostic) -> Option<Result<Vec<Change<'_>>, St
                 .map(|index| vec![(&*finding.place.file, index, rewrite)]);
             change.ok_or_else(|| RENDERED.to_owned())
         }
-    };
-    Some(refusal(&finding.object, &finding.edits).map_or(changes, Err))
+    })
 }
 
 /// Returns the text of a document after a change, or the reason why it cannot be made.
@@ -104,6 +134,23 @@ pub(super) fn rewritten(text: &str, rewrite: &Rewrite) -> Result<String, String>
             .iter()
             .try_fold(text.to_owned(), |text, new| yaml::add(&text, new)),
     }
+}
+
+/// Returns whether a change only adds a patch that the document already has. Otherwise, each round would add it again.
+fn has_patch(text: &str, rewrite: &Rewrite) -> bool {
+    let Rewrite::Edit(edits) = rewrite else {
+        return false;
+    };
+    let [Edit::Append { path, value }] = &edits[..] else {
+        return false;
+    };
+    let is_patch = value.get("patch").is_some() || value.get("kustomize").is_some();
+    let documents = is_patch.then(|| manifest::parse("", text.as_bytes()).documents);
+    let mut lists = documents
+        .iter()
+        .flatten()
+        .filter_map(|it| it.value.pointer(&path.pointer())?.as_array());
+    lists.any(|list| list.contains(value))
 }
 
 /// A file while it is changed.
@@ -161,6 +208,9 @@ fn make<'a>(
                 continue;
             }
             yaml::object(old)?;
+        }
+        if has_patch(old, rewrite) {
+            return Err("the file already has this patch, but something overrides it".to_owned());
         }
         let text = rewritten(text, rewrite)?;
         texts.insert((name, *index), text);

@@ -7,6 +7,6 @@ mod replacements;
 mod text;
 pub(crate) mod yaml;
 
-pub use files::{FixedFile, Fixes, fixes};
+pub use files::{FixedFile, Fixes, fixes, fixes_before_install};
 pub use neighbours::{unread_neighbour, withhold_new_objects};
 pub use replacements::{Replacement, replacements};

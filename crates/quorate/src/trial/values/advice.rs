@@ -3,17 +3,20 @@
 use serde_json::{Value, json};
 use sources::{Installation, Place};
 use workload::Path;
-use workload::edit::{Edit, one_line_yaml};
+use workload::edit::one_line_yaml;
 
 use crate::model::repair::{DocumentChange, Needs, Repair, Rewrite};
 use crate::trial::values::bench::Tried;
 use crate::trial::values::goal::{Goal, Topic};
-use crate::trial::values::home::{Home, Homes};
+use crate::trial::values::home::{Home, Homes, place_of};
 use crate::trial::values::patch;
 use crate::trial::values::search::{Found, Proven};
 use crate::trial::values::setting::{Setting, nested};
 
 const POST_RENDERERS: &str = "postRenderers";
+
+/// The kind of the file that lists a chart in `helmCharts`.
+const KUSTOMIZATION: &str = "Kustomization";
 
 /// The result of the search for one goal of a release.
 pub(super) struct Outcome {
@@ -23,9 +26,22 @@ pub(super) struct Outcome {
     pub(super) patch: Option<(Value, Tried)>,
 }
 
+impl Outcome {
+    /// Returns whether its change has passed the trial only with an objection, such as too few zones.
+    pub(super) fn has_objection(&self) -> bool {
+        let tried = match &self.found {
+            Found::Values(proven) => Some(&proven.tried),
+            _ => self.patch.as_ref().map(|(_, tried)| tried),
+        };
+        tried.is_some_and(|tried| tried.objection.is_some())
+    }
+}
+
 pub(super) struct Advice {
     pub(super) text: String,
     pub(super) repair: Repair,
+    /// The reason why Kubernetes refuses the change for an object that exists.
+    pub(super) refusal: Option<String>,
     pub(super) needs: Needs,
     /// The values to set, as a file of values has them.
     pub(super) values: Option<Value>,
@@ -52,8 +68,8 @@ impl Adviser<'_> {
         };
 
         // The author of a chart can edit its templates.
-        let template = Installation::template_of(&outcome.goal.object)?;
-        if release.deployer.is_none() && !template.starts_with("charts/") {
+        let template = release.template_of(&outcome.goal.object)?;
+        if release.is_chart_itself() && !template.starts_with("charts/") {
             return None;
         }
         let mut advice = match (&outcome.patch, outcome.goal.creates()) {
@@ -73,6 +89,7 @@ impl Adviser<'_> {
 
     fn set(&mut self, release: &Installation, goal: &Goal, proven: &Proven) -> Advice {
         let mut shown = None;
+        let mut is_in_overlay = false;
         let mut change = |setting: &Setting| {
             let homes = self
                 .homes
@@ -80,7 +97,12 @@ impl Adviser<'_> {
             let own = homes
                 .iter()
                 .find(|home| self.fits_all(release, home, setting, proven));
-            shown = shown.take().or(own.or(homes.first()).map(Home::to_string));
+            let name = own.or(homes.first()).map(Home::to_string);
+            shown = shown
+                .take()
+                .or(name)
+                .or_else(|| place_of(release, &setting.key).as_ref().map(spoken));
+            is_in_overlay |= own.is_some_and(Home::is_overlay);
             match own {
                 Some(home) => Ok(home.change(setting)),
                 None if homes.is_empty() => Err("no file in the checked paths can take the value"),
@@ -92,12 +114,17 @@ impl Adviser<'_> {
 
         let settings: Vec<String> = proven.settings.iter().map(Setting::to_string).collect();
         let place = shown.unwrap_or_else(|| spoken(release.place()));
-        let is_example = goal.is_guess
+        let is_example = goal.is_example
             && proven
                 .settings
                 .iter()
                 .any(|setting| !setting.value.is_boolean());
-        let text = format!("set {} ({place})", settings.join(" and "));
+        let way = if is_in_overlay {
+            " by a patch of the HelmRelease"
+        } else {
+            ""
+        };
+        let text = format!("set {}{way} ({place})", settings.join(" and "));
         Advice {
             values: Some(nested(&proven.settings)),
             ..Advice::tried(text, changes, goal, &proven.tried, is_example)
@@ -141,27 +168,40 @@ impl Adviser<'_> {
         let without_place =
             |text: String| (text, Err("only a HelmRelease has a field for such a patch"));
         let (text, changes) = match kind(release) {
-            "HelmRelease" => {
-                let renderer = json!({ "kustomize": { "patches": [patch::entry(patch)] } });
-                let edit = Edit::append(Path::fields("spec").field(POST_RENDERERS), renderer);
+            kind @ ("HelmRelease" | KUSTOMIZATION) => {
+                let (step, field, entry) = if kind == KUSTOMIZATION {
+                    (
+                        "add this patch",
+                        Path::fields("patches"),
+                        patch::entry(patch),
+                    )
+                } else {
+                    (
+                        "add a post renderer with this patch",
+                        Path::fields("spec").field(POST_RENDERERS),
+                        json!({ "kustomize": { "patches": [patch::entry(patch)] } }),
+                    )
+                };
                 let has_patch = |outcome: &Outcome| {
                     outcome
                         .patch
                         .as_ref()
                         .is_some_and(|(other, _)| other == patch)
                 };
-                let home = self.own_document(release, has_patch);
+                let home = self
+                    .own_document(release, has_patch)
+                    .or_else(|reason| self.own_overlay(release, has_patch).ok_or(reason));
 
                 let place = home
                     .as_ref()
                     .map_or_else(|_| spoken(release.place()), Home::to_string);
-                let text = format!(
-                    "add a post renderer with this patch to spec.postRenderers ({place}): {line}"
-                );
-                (
-                    text,
-                    home.map(|home| vec![home.rewrite(Rewrite::Edit(vec![edit]))]),
-                )
+                let way = if home.as_ref().is_ok_and(Home::is_overlay) {
+                    " by a patch of the HelmRelease"
+                } else {
+                    ""
+                };
+                let text = format!("{step} to {field}{way} ({place}): {line}");
+                (text, home.map(|home| vec![home.append(field, entry)]))
             }
             "Application" | "ApplicationSet" => without_place(format!(
                 "Argo CD has no post renderers, so deploy the chart by helmCharts of a kustomization with this patch: {line}"
@@ -173,7 +213,7 @@ impl Adviser<'_> {
                 "apply this patch by kustomize in a post renderer of Helm: {line}"
             )),
         };
-        Advice::tried(text, changes, goal, tried, goal.is_guess)
+        Advice::tried(text, changes, goal, tried, goal.is_example)
     }
 
     /// Returns the advice to deploy an object together with a release.
@@ -185,6 +225,9 @@ impl Adviser<'_> {
                 format!(
                     "deploy this {kind_of_object} by another source of the application ({place})"
                 )
+            }
+            KUSTOMIZATION => {
+                format!("add this {kind_of_object} to the resources of the kustomization ({place})")
             }
             "" => format!(
                 "add this {kind_of_object} to the templates of {}",
@@ -211,6 +254,9 @@ impl Adviser<'_> {
     ) -> Result<DocumentChange, &'static str> {
         const ELSEWHERE: &str =
             "an object beside the release may reach another cluster or namespace";
+        if release.is_in_kustomization() {
+            return Err("the object needs a new file");
+        }
         let deployer = release
             .deployer
             .as_ref()
@@ -242,6 +288,13 @@ impl Adviser<'_> {
         agrees: impl Fn(&Outcome) -> bool,
     ) -> Result<Home, &'static str> {
         let mut document = |release: &Installation| {
+            if release.is_in_kustomization() {
+                return self.homes.in_kustomization(
+                    &release.place().file,
+                    "",
+                    &["patches".to_owned()],
+                );
+            }
             let deployer = release.deployer.as_ref()?;
             self.homes
                 .in_object(deployer, "/spec", &[POST_RENDERERS.to_owned()])
@@ -257,6 +310,20 @@ impl Adviser<'_> {
         }
         Ok(home)
     }
+
+    /// Returns the overlay that builds the `HelmRelease`, unless it also builds one that lacks an outcome which `agrees`.
+    fn own_overlay(
+        &mut self,
+        release: &Installation,
+        agrees: impl Fn(&Outcome) -> bool,
+    ) -> Option<Home> {
+        let home = self.homes.in_overlay(release)?;
+        let others = self.releases.iter().filter(|(other, outcomes)| {
+            other.chart() == release.chart() && !outcomes.iter().any(&agrees)
+        });
+        let mut overlays = others.filter_map(|(other, _)| self.homes.in_overlay(other));
+        (!overlays.any(|other| other.is_same(&home))).then_some(home)
+    }
 }
 
 impl Advice {
@@ -264,6 +331,7 @@ impl Advice {
         Self {
             text,
             repair: Repair::Left(reason.to_owned()),
+            refusal: None,
             needs: Needs::default(),
             values: None,
             has_object: false,
@@ -281,6 +349,11 @@ impl Advice {
         if let Some(step) = &tried.first {
             text = format!("first {step}; then {text}");
         }
+        if let Some(harm) = &tried.harm {
+            text = format!(
+                "{text}; after this change alone, {harm}, so check again before you deploy"
+            );
+        }
         if let Some(refusal) = &tried.refusal {
             text = format!("{text}; {refusal}");
         }
@@ -292,12 +365,12 @@ impl Advice {
         }
 
         let decision = match goal.topic {
-            Topic::Practice => Some("the right value depends on the image"),
+            Topic::Practice => Some("the right value depends on the image and its load"),
             _ if is_example => Some("the value is only an example"),
-            Topic::Members if goal.members == 1 && !goal.edits.is_empty() => Some(
+            _ if goal.grows_single() => Some(
                 "a single member may be meant, and several must be configured to find each other",
             ),
-            _ => tried.refusal.as_deref().or(tried.objection.as_deref()),
+            _ => tried.objection.as_deref(),
         };
         let repair = match decision.map_or(changes, Err) {
             Ok(changes) => Repair::Elsewhere(changes),
@@ -305,6 +378,7 @@ impl Advice {
         };
         Self {
             repair,
+            refusal: tried.refusal.clone(),
             needs: tried.needs,
             ..Self::left(text, "")
         }
@@ -313,10 +387,11 @@ impl Advice {
 
 /// Returns the kind of the object that declares a release; empty for a chart by itself.
 fn kind(release: &Installation) -> &str {
-    release
-        .deployer
-        .as_ref()
-        .map_or("", |deployer| &deployer.identity.kind)
+    match &release.deployer {
+        Some(deployer) => &deployer.identity.kind,
+        None if release.is_in_kustomization() => KUSTOMIZATION,
+        None => "",
+    }
 }
 
 fn spoken(place: &Place) -> String {

@@ -29,6 +29,8 @@ pub(super) struct Bench<'a> {
     objects: &'a [Arc<Object>],
     /// The other objects in its namespaces.
     neighbours: Vec<Arc<Object>>,
+    /// The objects for which a goal may change a field that cannot be changed later.
+    refusable: Vec<ObjectRef>,
     before: Standing,
 }
 
@@ -48,6 +50,8 @@ pub(super) struct Tried {
     pub(super) objection: Option<String>,
     /// The step without which members stay pending.
     pub(super) first: Option<String>,
+    /// The harm that it does without further changes.
+    pub(super) harm: Option<String>,
     /// The reason why Kubernetes refuses it for an existing object.
     pub(super) refusal: Option<String>,
 }
@@ -75,6 +79,11 @@ impl<'a> Bench<'a> {
         Self {
             deployment,
             objects,
+            refusable: goals
+                .iter()
+                .filter(|goal| may_be_refused(goal))
+                .map(|goal| goal.object.identity.clone())
+                .collect(),
             before: deployment.standing(together(&neighbours, objects)),
             neighbours,
         }
@@ -135,6 +144,10 @@ impl Trial<'_> {
         self.harms.iter().any(|harm| !is_objection(harm)) || self.bench.objects.iter().any(is_gone)
     }
 
+    pub(super) fn has_objection(&self) -> bool {
+        self.harms.iter().any(is_objection)
+    }
+
     /// Returns whether the trial has a new finding of the policy that a goal is about.
     pub(super) fn may_be_harmed_by(&self, goal: &Goal) -> bool {
         let mut findings = self.after.report.diagnostics.iter();
@@ -181,19 +194,28 @@ impl Trial<'_> {
         let objection = self.harms.iter().find(|harm| {
             is_about(&harm.objects) && (places_pods || harm.kind == HarmKind::OwnersDecision)
         });
-        let may_be_refused = goal.topic == Topic::Data
-            || goal
-                .edits
-                .iter()
-                .any(|edits| refusal(identity, edits).is_some());
+        // If no goal explains such a change, any value of the trial may have made it.
+        let is_suspect = may_be_refused(goal) || !is_about(&self.bench.refusable);
         Tried {
             needs,
+            harm: None,
             first: objection
                 .filter(|harm| !harm.remedy.is_empty())
                 .map(|harm| harm.remedy.clone()),
             objection: objection.map(|harm| harm.reason.clone()),
-            refusal: self.refusal(goal).filter(|_| may_be_refused),
+            refusal: self.refusal(goal).filter(|_| is_suspect),
         }
+    }
+
+    /// Returns the conditions of a change that does harm, with the worst harm. Only the owner may make it.
+    pub(super) fn tried_as_first_step(&self, goal: &Goal) -> Option<Tried> {
+        let harm = self.harms.iter().find(|harm| !is_objection(harm))?;
+        Some(Tried {
+            harm: Some(harm.reason.clone()),
+            objection: Some(format!("after the change, {}", harm.reason)),
+            first: None,
+            ..self.tried(goal)
+        })
     }
 
     fn refusal(&self, goal: &Goal) -> Option<String> {
@@ -205,6 +227,11 @@ impl Trial<'_> {
             .collect();
         refusal(&goal.object.identity, &edits)
     }
+}
+
+fn may_be_refused(goal: &Goal) -> bool {
+    let mut ways = goal.edits.iter();
+    goal.topic == Topic::Data || ways.any(|edits| refusal(&goal.object.identity, edits).is_some())
 }
 
 /// Returns whether the advice is right in spite of the harm, if the owner agrees or makes room.

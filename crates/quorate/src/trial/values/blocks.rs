@@ -43,7 +43,17 @@ pub(super) fn for_edits(goal: &Goal, edits: &[Edit], ranking: &Ranking<'_>) -> V
             proposals.extend(forms(ranking, key, &old, &new));
         }
     }
+    proposals.sort_by_key(|settings| settings.iter().any(|it| is_foreign(ranking, &it.key)));
     proposals
+}
+
+/// Returns whether a key is new to a section with a switch. Such a section has the chart's own settings, and rarely takes others.
+fn is_foreign(ranking: &Ranking<'_>, key: &[String]) -> bool {
+    let mut sections = (1..=key.len()).rev().map(|length| &key[..length]);
+    let known = sections.find(|section| ranking.template.keys.contains(*section));
+    known.is_some_and(|section| {
+        section.len() < key.len() && ranking.value(section).get("enabled").is_some()
+    })
 }
 
 /// Returns the sets of values that may add an object to the release.
@@ -118,7 +128,6 @@ fn forms(ranking: &Ranking<'_>, key: &Key, old: &Value, new: &Value) -> Vec<Vec<
             let mut changed = Vec::new();
             add_changes(ranking, key, old, new, &mut changed);
 
-            // A section with a switch has the chart's own settings, and rarely takes others.
             let on = turn_on(ranking, key);
             let known = changed
                 .iter()

@@ -12,6 +12,7 @@ use crate::model::diagnostic::Diagnostic;
 use crate::model::effect::Outcome;
 use crate::model::evidence::{Evidence, worst};
 use crate::model::system::System;
+use crate::trial::values::content;
 
 pub(super) const NODE: &str = "kubernetes.io/hostname";
 pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
@@ -56,8 +57,8 @@ pub(super) struct Goal {
     pub(super) pointer: String,
     /// The ways to reach it by editing the object, the best first.
     pub(super) edits: Vec<Vec<Edit>>,
-    /// Whether the edits hold a guess, which the owner must confirm.
-    pub(super) is_guess: bool,
+    /// Whether the edits hold an example, which the owner must confirm.
+    pub(super) is_example: bool,
     /// The number of pods that it is about.
     pub(super) members: i64,
 }
@@ -90,16 +91,17 @@ impl Goal {
             value,
             pointer: finding.path.clone(),
             edits: Vec::new(),
-            is_guess: false,
+            is_example: false,
             members,
         };
 
-        if finding.edits.is_empty() {
-            goal.edits
-                .extend(goal.guess(release).map(|edit| vec![edit]));
-            goal.is_guess = !goal.edits.is_empty();
-        } else {
+        if !finding.edits.is_empty() {
             goal.edits.push(finding.edits.clone());
+        } else if let Some(container) = goal.container()
+            && let Some(content) = content::for_finding(finding, &goal.value, container, release)
+        {
+            goal.edits.push(content.edits);
+            goal.is_example = content.is_example;
         }
 
         let terms = Path::fields(POD).join(Path::fields(TERMS));
@@ -132,7 +134,7 @@ impl Goal {
             value,
             pointer: Path::fields(POD).field(CONSTRAINTS).pointer(),
             edits: Vec::new(),
-            is_guess: false,
+            is_example: false,
             members,
         };
         goal.edits.push(goal.spread(ZONE, ZONES));
@@ -149,6 +151,14 @@ impl Goal {
         }
     }
 
+    /// Returns whether it gives a system with one member more. An arbiter beside other members is no such system.
+    pub(super) fn grows_single(&self) -> bool {
+        let is_too_few = self
+            .finding()
+            .is_some_and(|it| it.code == "too-few-members");
+        self.topic == Topic::Members && self.members == 1 && (is_too_few || !self.edits.is_empty())
+    }
+
     /// Returns the object whose creation reaches it.
     pub(super) fn creates(&self) -> Option<&Value> {
         self.finding()?.creates.as_ref()
@@ -162,28 +172,6 @@ impl Goal {
         let index = rest.split('/').next()?.parse().ok()?;
         let path = Path::fields(POD).field("containers").index(index);
         Some((path, self.value.pointer(&path.pointer())?))
-    }
-
-    /// Returns an edit for a missing field whose content no rule knows. A trial with it shows which value sets the field.
-    fn guess(&self, release: &[Arc<Object>]) -> Option<Edit> {
-        let (path, container) = self.container()?;
-        let field = self.pointer.strip_prefix(&path.pointer())?;
-        let value = match field {
-            _ if self.value.pointer(&self.pointer).is_some() => return None,
-            "/readinessProbe" => {
-                json!({ "tcpSocket": { "port": served_port(container, release)? } })
-            }
-            "/resources/requests/cpu" => json!("100m"),
-            "/resources/limits/memory" => {
-                let request = container.pointer("/resources/requests/memory");
-                request.cloned().unwrap_or_else(|| json!("2Gi"))
-            }
-            _ => return None,
-        };
-        Some(Edit::set(
-            path.join(Path::fields(&field.replace('/', "."))),
-            value,
-        ))
     }
 
     fn term(&self, topology_key: &str) -> Vec<Edit> {
@@ -238,28 +226,6 @@ pub(super) fn selected(budget: &Value, release: &[Arc<Object>]) -> Option<Arc<Va
         let labels = &workload["spec"]["template"]["metadata"]["labels"];
         wanted.iter().all(|(name, value)| labels[name] == *value)
     })
-}
-
-/// Returns the first port of a container to which a Service of the release sends requests.
-fn served_port<'a>(container: &'a Value, release: &[Arc<Object>]) -> Option<&'a Value> {
-    let services = release
-        .iter()
-        .filter(|object| object.identity.kind == "Service");
-    let services: Vec<Arc<Value>> = services.map(|service| service.value()).collect();
-    let is_served = |port: &&Value| {
-        let lists = services
-            .iter()
-            .filter_map(|service| service["spec"]["ports"].as_array());
-        lists.flatten().any(|served| {
-            let target = served.get("targetPort").unwrap_or(&served["port"]);
-            *target == port["containerPort"] || *target == port["name"]
-        })
-    };
-    container["ports"]
-        .as_array()?
-        .iter()
-        .find(is_served)?
-        .get("containerPort")
 }
 
 fn about_zones(system: &System) -> impl Iterator<Item = &Evidence> {

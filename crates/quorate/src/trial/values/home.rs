@@ -13,6 +13,7 @@ use workload::Path;
 use workload::edit::Edit;
 
 use crate::model::repair::{DocumentChange, Rewrite};
+use crate::trial::values::overlay::Overlay;
 use crate::trial::values::setting::{self, Setting, get};
 
 /// A part of a document that holds values.
@@ -26,13 +27,15 @@ pub(super) struct Home {
     pub(super) line: u32,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 enum Form {
     Mapping,
     /// YAML in a text.
     Text,
     /// One value, which is written as a text.
     Single,
+    /// The patches of a kustomization that builds the `HelmRelease`.
+    Patches(Overlay),
 }
 
 impl fmt::Display for Home {
@@ -45,7 +48,8 @@ impl Home {
     /// Returns the change of its document that makes a setting.
     pub(super) fn change(&self, setting: &Setting) -> DocumentChange {
         let value = setting.value.clone();
-        self.rewrite(match self.form {
+        self.rewrite(match &self.form {
+            Form::Patches(overlay) => self.with_patch(overlay.set(setting)),
             Form::Mapping => Rewrite::Edit(vec![Edit::set(setting.path(self.root), value)]),
             Form::Text => Rewrite::Inside(
                 self.root,
@@ -60,6 +64,23 @@ impl Home {
         })
     }
 
+    /// Returns the change of its document that adds an item to a list of the object that declares the release.
+    pub(super) fn append(&self, list: Path, item: Value) -> DocumentChange {
+        self.rewrite(match &self.form {
+            Form::Patches(overlay) => self.with_patch(overlay.append(list, item)),
+            _ => Rewrite::Edit(vec![Edit::append(list, item)]),
+        })
+    }
+
+    fn with_patch(&self, entry: Value) -> Rewrite {
+        Rewrite::Edit(vec![Edit::append(self.root, entry)])
+    }
+
+    /// Returns whether its changes are new patches in a kustomization.
+    pub(super) fn is_overlay(&self) -> bool {
+        matches!(self.form, Form::Patches(_))
+    }
+
     pub(super) fn rewrite(&self, rewrite: Rewrite) -> DocumentChange {
         DocumentChange {
             file: Arc::clone(&self.file),
@@ -70,7 +91,13 @@ impl Home {
 
     pub(super) fn is_same(&self, other: &Self) -> bool {
         let real = |home: &Self| sources::absolute(FilePath::new(&*home.file));
-        (self.document, self.root) == (other.document, other.root) && real(self) == real(other)
+        let has_other_target = match (&self.form, &other.form) {
+            (Form::Patches(own), Form::Patches(other)) => own.target != other.target,
+            _ => false,
+        };
+        (self.document, self.root) == (other.document, other.root)
+            && !has_other_target
+            && real(self) == real(other)
     }
 }
 
@@ -106,7 +133,7 @@ impl Homes {
     ) -> Vec<Home> {
         let own = installation
             .own_values()
-            .filter(|_| is_of_dependency || installation.deployer.is_none());
+            .filter(|_| is_of_dependency || installation.is_chart_itself());
         let mut layers: Vec<Layer> = own.into_iter().chain(installation.layers()).collect();
         layers.extend(empty_layer(installation));
 
@@ -119,6 +146,7 @@ impl Homes {
                 !has(layer, key),
                 !has(layer, &key[..1]),
                 layer.values.is_null(),
+                layer.values.is_null() && !matches!(layer.holder, Holder::File(_)),
             )
         });
 
@@ -126,6 +154,7 @@ impl Homes {
         for layer in &layers {
             match &layer.holder {
                 Holder::File(name) => homes.extend(self.in_file(name, key)),
+                Holder::Inline(name, root) => homes.extend(self.in_kustomization(name, root, key)),
                 Holder::Field(object, root) => homes.extend(self.in_object(object, root, key)),
                 Holder::Text(object, root) => homes.extend(self.in_text(object, root, layer, key)),
                 // A parameter replaces every file.
@@ -135,7 +164,32 @@ impl Homes {
                 Holder::Single(..) | Holder::Chart => {}
             }
         }
+        // Overlays that are not checked may use the same kustomization.
+        homes.retain(|home| !installation.is_in_kustomization() || self.is_checked(&home.file));
+
+        // Without any home, a variable or a later patch sets the value, and would replace that of a new patch.
+        if !homes.is_empty() {
+            homes.extend(self.in_overlay(installation));
+        }
         homes
+    }
+
+    /// Returns the patches of the kustomization that builds a `HelmRelease` from the file of a base.
+    pub(super) fn in_overlay(&mut self, installation: &Installation) -> Option<Home> {
+        let deployer = installation.deployer.as_ref()?;
+        let place = deployer.place("");
+        let folder = FilePath::new(&**place.kustomizations.first()?);
+        let mut files = sources::KUSTOMIZATION_FILES
+            .iter()
+            .map(|name| folder.join(name));
+        let file = Arc::from(files.find(|file| file.is_file())?.to_str()?);
+
+        let home = self.in_kustomization(&file, "/patches", &[])?;
+        let overlay = Overlay::new(deployer, &self.written(&home)?)?;
+        Some(Home {
+            form: Form::Patches(overlay),
+            ..home
+        })
     }
 
     /// Returns the documents in which an edit of the value at `key` of the mapping at `root` changes an object: patches, then its own.
@@ -174,6 +228,25 @@ impl Homes {
             root: Path::root(),
             form: Form::Mapping,
             line: first.map_or(1, |document| document.locate(&pointer).line),
+        })
+    }
+
+    /// Returns the mapping at `root` of a kustomization, if its file is in the checked paths.
+    pub(super) fn in_kustomization(
+        &mut self,
+        name: &Arc<str>,
+        root: &str,
+        key: &[String],
+    ) -> Option<Home> {
+        let documents = self.documents(name).filter(|_| self.is_checked(name))?;
+        let document = documents.first()?;
+        let root = path_in(&document.value, root);
+        Some(Home {
+            file: Arc::clone(name),
+            document: document.place().index(),
+            root,
+            form: Form::Mapping,
+            line: document.locate(&setting::path(root, key).pointer()).line,
         })
     }
 
@@ -308,6 +381,21 @@ impl Homes {
             .or_insert_with(read)
             .clone()
     }
+}
+
+/// Returns the place that sets a value in the object that declares a release, such as a JSON patch.
+pub(super) fn place_of(installation: &Installation, key: &[String]) -> Option<Place> {
+    let layers = installation.layers();
+    let layer = layers
+        .iter()
+        .rfind(|layer| get(&layer.values, key).is_some())?;
+    let Holder::Field(object, root) = &layer.holder else {
+        return None;
+    };
+    Some(object.place(&format!(
+        "{root}{}",
+        setting::path(Path::root(), key).pointer()
+    )))
 }
 
 /// Returns the field in which the deployer takes values, if it does not have it yet.

@@ -27,6 +27,8 @@ use crate::trial::values::search::{Found, Search};
 pub struct Trials {
     /// The most times that one release is rendered again.
     most: usize,
+    /// Whether all trials together may render no more often than the check itself.
+    is_brief: bool,
     releases: AtomicUsize,
     done: AtomicUsize,
 }
@@ -38,6 +40,24 @@ impl Trials {
             most,
             ..Self::default()
         }
+    }
+
+    /// Returns a search that renders no more often than the check itself. Each release with findings gets one trial, or two if at most
+    /// half of all releases have findings.
+    pub fn brief() -> Self {
+        Self {
+            is_brief: true,
+            ..Self::new(2)
+        }
+    }
+
+    /// Returns the most trials for one release, in a check with so many releases.
+    fn most(&self, all: usize) -> usize {
+        if !self.is_brief {
+            return self.most;
+        }
+        let with_findings = self.releases.load(Ordering::Relaxed).max(1);
+        self.most.min(all / with_findings)
     }
 
     /// Returns the number of releases that were tried, and the number of all that have findings. `None` before the search begins.
@@ -192,6 +212,8 @@ impl Releases<'_> {
                             advised.push(*position);
                         }
                     }
+                    // The map already says what the cluster lacks.
+                    Aim::Zones { .. } if outcome.has_objection() => {}
                     Aim::Zones { system, .. } => {
                         if let Some(advice) = adviser.advise(release, outcome) {
                             advise_zones(report, *system, &advice);
@@ -215,14 +237,15 @@ impl Releases<'_> {
 
         let chart = release.contents(self.options);
         let render = |values: &Value| release.render(self.deployments.inputs, self.options, values);
-        let found = Search::new(release, &chart, &goals, &bench).run(self.trials.most, &render);
+        let most = self.trials.most(self.all.len());
+        let found = Search::new(release, &chart, &goals, &bench).run(most, &render);
         self.trials.done.fetch_add(1, Ordering::Relaxed);
 
         let outcome = |(goal, found): (Goal, Found)| Outcome {
             patch: match found {
                 Found::Values(_) => None,
                 _ if goal.topic == Topic::Practice => None,
-                _ => working_patch(&bench, &goal),
+                _ => working_patch(&bench, &goal, release),
             },
             goal,
             found,
@@ -232,11 +255,12 @@ impl Releases<'_> {
 }
 
 /// Returns a patch of the rendered object that reaches a goal and does no harm. Its trial needs no rendering.
-fn working_patch(bench: &Bench<'_>, goal: &Goal) -> Option<(Value, Tried)> {
+fn working_patch(bench: &Bench<'_>, goal: &Goal, release: &Installation) -> Option<(Value, Tried)> {
     goal.edits.iter().find_map(|edits| {
         let mut value = Value::clone(&goal.value);
         edit::apply(&mut value, edits).ok()?;
-        let patch = patch::between(&goal.value, &value)?;
+        let mut patch = patch::between(&goal.value, &value)?;
+        patch["metadata"]["name"] = release.name_in_chart(&goal.object).into();
 
         let trial = bench.trial_with(&goal.object, value);
         (trial.reaches(goal) && !trial.is_harmful()).then(|| (patch, trial.tried(goal)))
@@ -247,6 +271,7 @@ fn working_patch(bench: &Bench<'_>, goal: &Goal) -> Option<(Value, Tried)> {
 fn advise_finding(finding: &mut Diagnostic, advice: Advice) {
     finding.advice = advice.text;
     finding.repair = advice.repair;
+    finding.refusal = advice.refusal;
     finding.needs = advice.needs;
     finding.values = advice.values;
     finding.edits.clear();

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde_json::Value;
 use sources::{ChartContents, Installation, Object};
 
-use crate::trial::values::bench::{Bench, Tried};
+use crate::trial::values::bench::{Bench, Trial, Tried};
 use crate::trial::values::goal::{Goal, Topic};
 use crate::trial::values::ranking::Ranking;
 use crate::trial::values::setting::{Setting, merge, nested};
@@ -34,6 +34,13 @@ pub(super) struct Proven {
     pub(super) is_of_dependency: bool,
 }
 
+impl Proven {
+    /// Returns whether later trials build on these values. They must not depend on a change that the owner may refuse.
+    fn is_kept(&self) -> bool {
+        self.tried.objection.is_none()
+    }
+}
+
 /// Values to try for the goal at this position.
 pub(super) struct Candidate {
     pub(super) goal: usize,
@@ -52,10 +59,14 @@ pub(super) struct Search<'a> {
     /// The settings that have passed.
     passed: Vec<Setting>,
     found: Vec<Option<Proven>>,
+    /// For each goal about members, the values that reach it only with further changes.
+    first_steps: Vec<Option<Proven>>,
     /// For each goal, the candidates that have failed.
     failed: Vec<Vec<Vec<Setting>>>,
     /// Whether a trial has failed without a candidate to blame. From then on, each has one candidate.
     is_one_by_one: bool,
+    /// Whether the cluster lacks room for a trial. From then on, zones have trials of their own, so that it is clear what needs the room.
+    are_zones_apart: bool,
 }
 
 impl<'a> Search<'a> {
@@ -69,7 +80,7 @@ impl<'a> Search<'a> {
         let mut templates: HashMap<&'a str, Option<Template<'a>>> = HashMap::new();
         for path in goals
             .iter()
-            .filter_map(|goal| Installation::template_of(&goal.object))
+            .filter_map(|goal| installation.template_of(&goal.object))
         {
             if templates.contains_key(path) {
                 continue;
@@ -97,16 +108,21 @@ impl<'a> Search<'a> {
             given,
             passed: Vec::new(),
             found: vec![None; goals.len()],
+            first_steps: vec![None; goals.len()],
             failed: vec![Vec::new(); goals.len()],
             is_one_by_one: false,
+            are_zones_apart: false,
         }
     }
 
     /// Returns the result for each goal, after at most so many renderings.
     pub(super) fn run(mut self, trials: usize, render: &Render<'_>) -> Vec<Found> {
         for trial in 0..trials {
-            // Good practice is not worth a second rendering.
-            let batch = self.batch(trial == 0);
+            // Good practice is not worth a second rendering, and must not spoil the only one.
+            let mut batch = self.batch(trial == 0 && trials > 1);
+            if trial == 0 && batch.is_empty() {
+                batch = self.batch(true);
+            }
             if batch.is_empty() {
                 break;
             }
@@ -115,7 +131,10 @@ impl<'a> Search<'a> {
             self.judge(batch, objects);
         }
 
-        let result = |goal: usize| match &self.found[goal] {
+        let result = |goal: usize| match self.found[goal]
+            .as_ref()
+            .or(self.first_steps[goal].as_ref())
+        {
             Some(proven) => Found::Values(proven.clone()),
             None if self.next(goal).is_some() => Found::Unfinished,
             None => Found::Nothing,
@@ -134,11 +153,17 @@ impl<'a> Search<'a> {
             if self.changes_members(&batch) && depends_on_members(*topic) {
                 continue;
             }
+            if self.are_zones_apart && *topic == Topic::Zones && !batch.is_empty() {
+                continue;
+            }
             let Some(settings) = self.next(goal) else {
                 continue;
             };
+            // Helm merges the requests and the limits of one value.
+            let is_merged =
+                *topic == Topic::Practice && settings.iter().all(|own| own.value.is_object());
             let mut others = batch.iter().flat_map(|other| &other.settings);
-            if !others.any(|other| settings.iter().any(|own| own.contradicts(other))) {
+            if is_merged || !others.any(|other| settings.iter().any(|own| own.contradicts(other))) {
                 batch.push(Candidate { goal, settings });
             }
             if self.is_one_by_one {
@@ -155,7 +180,7 @@ impl<'a> Search<'a> {
     }
 
     fn template(&self, goal: usize) -> Option<&Template<'a>> {
-        let path = Installation::template_of(&self.goals[goal].object)?;
+        let path = self.installation.template_of(&self.goals[goal].object)?;
         self.templates.get(path)?.as_ref()
     }
 
@@ -185,7 +210,7 @@ impl<'a> Search<'a> {
         };
         // Selectors hold the name of the release, which a chart by itself does not have.
         let is_possible = |settings: &Vec<Setting>| {
-            self.installation.deployer.is_some() || !has_selector(settings)
+            !self.installation.is_chart_itself() || !has_selector(settings)
         };
         let mut all = switches
             .into_iter()
@@ -219,11 +244,19 @@ impl<'a> Search<'a> {
         if batch.iter().any(spills) {
             return self.blame(batch, spills);
         }
-        let mut reached = (0..goals.len()).filter(|goal| self.found[*goal].is_some());
+        let mut reached =
+            (0..goals.len()).filter(|goal| self.found[*goal].as_ref().is_some_and(Proven::is_kept));
         if trial.is_harmful() || reached.any(|goal| !trial.reaches(&goals[goal])) {
+            self.keep_first_steps(&batch, &trial);
             return self.blame(batch, |candidate| {
                 trial.may_be_harmed_by(&goals[candidate.goal])
             });
+        }
+
+        let has = |topic| batch.iter().any(|it| goals[it.goal].topic == topic);
+        if trial.has_objection() && has(Topic::Zones) && has(Topic::Nodes) {
+            self.are_zones_apart = true;
+            return;
         }
 
         let is_alone = batch.len() == 1;
@@ -233,12 +266,10 @@ impl<'a> Search<'a> {
                 continue;
             }
 
-            self.passed.extend(settings.iter().cloned());
-            let proven = Proven {
-                settings,
-                tried: trial.tried(&goals[goal]),
-                is_of_dependency: self.template(goal).is_some_and(|it| !it.prefix.is_empty()),
-            };
+            let proven = self.proven(goal, settings, trial.tried(&goals[goal]));
+            if proven.is_kept() {
+                self.passed.extend(proven.settings.iter().cloned());
+            }
             // One value may remove several findings.
             for (other, found) in self.found.iter_mut().enumerate() {
                 let is_cause = is_alone
@@ -247,6 +278,28 @@ impl<'a> Search<'a> {
                 if other == goal || is_cause && found.is_none() && trial.reaches(&goals[other]) {
                     *found = Some(proven.clone());
                 }
+            }
+        }
+    }
+
+    fn proven(&self, goal: usize, settings: Vec<Setting>, tried: Tried) -> Proven {
+        Proven {
+            settings,
+            tried,
+            is_of_dependency: self.template(goal).is_some_and(|it| !it.prefix.is_empty()),
+        }
+    }
+
+    /// Remembers the value for the number of members, although the trial does harm. More members can need a budget and anti-affinity,
+    /// and a patch would need them, too.
+    fn keep_first_steps(&mut self, batch: &[Candidate], trial: &Trial<'_>) {
+        for Candidate { goal, settings } in batch {
+            let own = &self.goals[*goal];
+            if own.grows_single()
+                && trial.reaches(own)
+                && let Some(tried) = trial.tried_as_first_step(own)
+            {
+                self.first_steps[*goal] = Some(self.proven(*goal, settings.clone(), tried));
             }
         }
     }

@@ -46,7 +46,9 @@ pub(super) fn propose(
         Topic::Zones if goal.members <= ZONES => zone_key(ranking),
         Topic::Budget => budgets(goal, ranking, release),
         Topic::Data => persistence(ranking),
-        Topic::Probes if goal.edits.is_empty() || goal.is_guess => probe(goal, ranking),
+        Topic::Probes if goal.finding().is_some_and(|it| it.edits.is_empty()) => {
+            probe(goal, ranking)
+        }
         _ => Vec::new(),
     }
 }
@@ -80,7 +82,11 @@ fn members(goal: &Goal, ranking: &Ranking<'_>) -> Vec<Vec<Setting>> {
                 .extend(keys.map(|(key, _)| vec![ranking.setting(key.clone(), value.clone())]));
         }
     }
-    if goal.edits.is_empty() {
+    if goal.edits.is_empty() && goal.grows_single() {
+        // A rule makes no edit if the configuration lists the members, but a chart writes that list, too.
+        let keys = counts(ranking, |count| count == 1).into_iter();
+        proposals.extend(keys.map(|(key, _)| vec![ranking.setting(key.clone(), 3)]));
+    } else if goal.edits.is_empty() {
         let keys = counts(ranking, |count| count > 1).into_iter();
         proposals.extend(
             keys.map(|(key, count)| vec![ranking.setting(key.clone(), count.saturating_add(1))]),
@@ -241,11 +247,12 @@ fn persistence(ranking: &Ranking<'_>) -> Vec<Vec<Setting>> {
         .map(|section| turn_on(ranking, section));
 
     // Other charts take the kind of the volume.
-    let kinds = ranking.best(|_, key| {
+    let mut kinds = ranking.best(|_, key| {
         ["emptyDir", "hostPath"]
             .iter()
             .any(|kind| *ranking.value(key) == *kind)
     });
+    kinds.sort_by_key(|key| word(&key.concat()).contains("log"));
     let claims = kinds
         .into_iter()
         .map(|key| vec![ranking.setting(key.clone(), "persistentVolumeClaim")]);

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use quorate::report::safe;
-use quorate::{Diagnostic, Report, fix};
+use quorate::{Diagnostic, Report, Status, System, fix};
 use similar::TextDiff;
 
 use crate::args::FixArgs;
@@ -26,7 +26,12 @@ pub(crate) fn run(args: &FixArgs) -> Result<u8> {
         fix::withhold_new_objects(&mut report, &args.inputs.paths);
         let mut left = Vec::new();
 
-        let fixes = fix::fixes(&report, |file| fs::read_to_string(file));
+        let read = |file: &str| fs::read_to_string(file);
+        let fixes = if args.first_install {
+            fix::fixes_before_install(&report, read)
+        } else {
+            fix::fixes(&report, read)
+        };
         for (finding, reason) in &fixes.left {
             left.push(left_line(finding, reason));
             left.push(format!("  fix: {}", safe(&finding.advice)));
@@ -131,6 +136,20 @@ fn write_result(
             "{}",
             safe(&format!("{file}: problem: {}", problem.message))
         )?;
+    }
+
+    // Such as a release whose chart was not fetched.
+    let is_unread = |system: &&System| system.status == Status::NotJudged;
+    match report.systems.iter().filter(is_unread).count() {
+        0 => {}
+        1 => writeln!(
+            out,
+            "1 input or system is not judged; quorate check says why"
+        )?,
+        count => writeln!(
+            out,
+            "{count} inputs or systems are not judged; quorate check says why"
+        )?,
     }
 
     let count = report.diagnostics.len() - fixed_now;

@@ -1,0 +1,3 @@
+policy: Parallel
+livenessProbe: { enabled: true }
+customLivenessProbe: {}
