@@ -804,4 +804,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:3d5777f21f3a88f7eb243e6713c80b55195b293aec3864ecdcde80334c608d71
+digest: sha256:2353a3f341dc1e50ecce458b1f5cceb51c8c0fd5681240e9bb13c46e3df54094
