@@ -640,6 +640,23 @@ fn many_workloads_that_are_not_recognised_share_their_lines() {
 }
 
 #[test]
+fn a_key_that_many_objects_repeat_stands_once() {
+    let object = |name| {
+        format!(
+            "apiVersion: v1\nkind: Service\nmetadata: {{ name: {name}, labels: {{ a: b, a: c }} }}\n"
+        )
+    };
+    let folder = folder(&[
+        ("a.yaml", object("a").as_bytes()),
+        ("b.yaml", object("b").as_bytes()),
+    ]);
+
+    let (_, text) = quorate(folder.path(), &["check", "."]);
+    assert_eq!(text.matches("/duplicate-key]").count(), 1, "{text}");
+    assert!(text.contains("also: b.yaml:3:"), "{text}");
+}
+
+#[test]
 fn the_closing_hint_explains_an_error() {
     let warning = "apiVersion: v1\nkind: Pod\nkind: Service\nmetadata: { name: s }\n";
     let error = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: b }\n";

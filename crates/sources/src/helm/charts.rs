@@ -7,12 +7,16 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use flate2::read::GzDecoder;
+use serde_json::Value;
 use tar::Archive;
 
 use crate::helm::version::{is_exact, order, satisfies};
 
 /// The most bytes that are read from a packed chart.
 const SIZE: u64 = 64 << 20;
+
+/// The file with the schema of a chart's values.
+const SCHEMA: &str = "values.schema.json";
 
 /// A chart in a repository.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -231,7 +235,7 @@ pub(crate) fn unpack(file: &Path) -> HashMap<String, String> {
             continue;
         };
         let mut text = String::new();
-        if [".yaml", ".yml", ".tpl"]
+        if [".yaml", ".yml", ".tpl", SCHEMA]
             .iter()
             .any(|ending| path.ends_with(ending))
             && entry.read_to_string(&mut text).is_ok()
@@ -242,9 +246,32 @@ pub(crate) fn unpack(file: &Path) -> HashMap<String, String> {
     files
 }
 
+/// Returns whether the schema among the files of a packed chart is only the address of another one. Helm could not load it.
+pub(crate) fn has_remote_schema(files: &HashMap<String, String>) -> bool {
+    // A schema with its own content can have megabytes.
+    let short = files.get(SCHEMA).filter(|text| text.len() < 4096);
+    let schema = short.and_then(|text| serde_json::from_str::<Value>(text).ok());
+    schema.is_some_and(|schema| {
+        schema["$ref"]
+            .as_str()
+            .is_some_and(|address| address.starts_with("http"))
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_schema_can_be_only_an_address() {
+        let is_remote =
+            |text: &str| has_remote_schema(&HashMap::from([(SCHEMA.to_owned(), text.to_owned())]));
+        assert!(is_remote(
+            r#"{ "$ref": "https://example.com/schema.json" }"#
+        ));
+        assert!(!is_remote(r##"{ "$ref": "#/$defs/values" }"##));
+        assert!(!is_remote("{"));
+    }
 
     #[test]
     fn the_wanted_version_comes_before_the_newest() {

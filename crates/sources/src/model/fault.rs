@@ -25,6 +25,11 @@ pub struct Fault {
     pub advice: String,
 }
 
+impl Fault {
+    /// The code for a key that is set twice.
+    pub const DUPLICATE_KEY: &str = "duplicate-key";
+}
+
 /// An annotation whose key begins with `quorate.dev/`. Only the checker knows which ones exist.
 #[derive(Debug, Clone)]
 pub struct Annotation {

@@ -209,7 +209,7 @@ fn duplicate_fault(object: &Object, duplicate: &Duplicate) -> Fault {
     };
 
     Fault {
-        code: "duplicate-key",
+        code: Fault::DUPLICATE_KEY,
         level: Level::Warning,
         object: object.identity.clone(),
         path: pointer.clone(),

@@ -10,7 +10,7 @@ use cluster::DEFAULT_NAMESPACE;
 use rayon::prelude::*;
 use serde_json::Value;
 
-use crate::helm::charts::{ChartName, Charts, unpack};
+use crate::helm::charts::{ChartName, Charts, has_remote_schema, unpack};
 use crate::helm::dependencies;
 use crate::helm::renderings::{HelmValues, Rendering, Renderings};
 use crate::helm::template::{self, HelmOptions};
@@ -605,7 +605,11 @@ impl<'a> Releases<'a> {
             release: release.name.clone(),
             namespace: release.namespace.clone(),
             values,
-            options: release.options.clone(),
+            options: HelmOptions {
+                // This saves the run that would fail for lack of a connection.
+                skips_schema: release.options.skips_schema || has_remote_schema(&files),
+                ..release.options.clone()
+            },
         };
 
         template::require_helm()?;

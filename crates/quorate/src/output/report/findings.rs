@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use policy::Level;
+use sources::Fault;
 use workload::edit::one_line_yaml;
 
 use crate::map::causes::fails_in;
@@ -81,7 +82,8 @@ pub(super) fn write(
         (
             &finding.code,
             finding.level,
-            finding.object.spoken(),
+            // One value of a chart can repeat a key in all its objects.
+            (finding.code != Fault::DUPLICATE_KEY).then(|| finding.object.spoken()),
             &finding.message,
             &finding.advice,
         )
@@ -144,7 +146,8 @@ fn elsewhere<'a>(
     let sharing = environments(finding).filter(|name| Some(name) != own.as_ref());
 
     let repetitions = others.iter().filter_map(|other| {
-        let names = Some(listed(environments(other), REPEATS)).filter(|names| !names.is_empty());
+        let names = environments(other).filter(|name| Some(name) != own.as_ref());
+        let names = Some(listed(names, REPEATS)).filter(|names| !names.is_empty());
         let place = Some(place(&other.place)).filter(|other| *other != place(&finding.place));
         match (names, place) {
             (Some(names), Some(place)) => Some(format!("{names} ({place})")),

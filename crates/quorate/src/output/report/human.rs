@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use policy::Level;
-use sources::{Note, NoteKind, Problem};
+use sources::{Fault, Note, NoteKind, Problem};
 
 use crate::model::report::{Report, Summary};
 use crate::model::system::Status;
@@ -65,10 +65,14 @@ pub fn write(report: &Report, options: Options, out: &mut impl Write) -> io::Res
         .iter()
         .all(|system| system.status == Status::Judged);
     writeln!(out, "{}{elapsed}", summary(report.summary, is_complete))?;
-    let worst = report
-        .diagnostics
-        .iter()
-        .min_by_key(|finding| (finding.level != Level::Error, finding.is_practice));
+    let worst = report.diagnostics.iter().min_by_key(|finding| {
+        let is_trivial = finding.code == Fault::DUPLICATE_KEY;
+        (
+            finding.level != Level::Error,
+            finding.is_practice,
+            is_trivial,
+        )
+    });
     if let Some(first) = worst {
         writeln!(
             out,
