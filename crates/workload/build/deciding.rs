@@ -1,8 +1,8 @@
 //! Writes the statics that `src/catalogue/deciding.rs` declares.
 
 use crate::schema::{
-    ClusterSign, Copies, Count, Doubt, Fault, ImageDirectory, Kept, Memory, PrivateFile, Sign,
-    System, Votes,
+    ClusterSign, Copies, Count, Doubt, Fault, ImageDirectory, Kept, Memory, PrivateFile, Reviewed,
+    Sign, System, Votes,
 };
 use crate::{list, option};
 
@@ -49,6 +49,10 @@ pub(crate) fn statics(systems: &[System]) -> Code {
         table("VOTES", "Option<Votes>", &|files| {
             Ok(option(files[0].votes.as_ref().map(votes).transpose()?))
         }),
+        table("REVIEWS", "Option<Reviewed>", &|files| {
+            let review = files.iter().find_map(|file| file.review.as_ref());
+            Ok(option(review.map(reviewed).transpose()?))
+        }),
         table("PRIVATE_FILES", "Option<PrivateFile>", &|files| {
             let file = files[0].private_file.as_ref();
             Ok(option(file.map(private_file).transpose()?))
@@ -91,6 +95,9 @@ fn sign(sign: &Sign) -> Code {
         Sign::OnStop(command) => format!("Sign::OnStop({})", globs(command)?),
         Sign::Text(text) => format!("Sign::Text({})", globs(text)?),
         Sign::Setup(text) => format!("Sign::Setup({})", globs(text)?),
+        Sign::Exec(command) => format!("Sign::Exec({})", globs(command)?),
+        Sign::Image(image) => format!("Sign::Image({})", globs(image)?),
+        Sign::ReadOnly(folders) => format!("Sign::ReadOnly(&{folders:?})"),
         Sign::FewerThan(members) => format!("Sign::FewerThan({members})"),
     })
 }
@@ -228,5 +235,13 @@ fn memory(entry: &Memory) -> Code {
     let percent = entry.percent;
     Ok(format!(
         "Memory {{ names: {names}, units: &{units:?}, percent: {percent} }}"
+    ))
+}
+
+fn reviewed(entry: &Reviewed) -> Code {
+    let (variables, needs_fixed_heap) = (&entry.variables, entry.needs_fixed_heap);
+    let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
+    Ok(format!(
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

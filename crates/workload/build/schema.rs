@@ -93,6 +93,7 @@ pub(crate) struct System {
     pub(crate) private_file: Option<PrivateFile>,
     #[serde(default)]
     pub(crate) memory: Vec<Memory>,
+    pub(crate) review: Option<Reviewed>,
 }
 
 impl System {
@@ -133,6 +134,7 @@ impl System {
         sources.extend(self.kept.iter().flat_map(|kept| &kept.sources));
         sources.extend(self.private_file.iter().map(|file| &file.source));
         sources.extend(self.memory.iter().map(|memory| &memory.source));
+        sources.extend(self.review.iter().flat_map(|review| &review.sources));
         sources
     }
 }
@@ -441,7 +443,24 @@ pub(crate) enum Sign {
     OnStop(Vec<String>),
     Text(Vec<String>),
     Setup(Vec<String>),
+    Exec(Vec<String>),
+    Image(Vec<String>),
+    ReadOnly(Vec<String>),
     FewerThan(u32),
+}
+
+/// The settings and commands that decide no fact.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Reviewed {
+    #[serde(default)]
+    pub(crate) variables: Vec<String>,
+    pub(crate) settings: Vec<String>,
+    #[serde(default)]
+    pub(crate) commands: Vec<String>,
+    #[serde(default)]
+    pub(crate) needs_fixed_heap: bool,
+    pub(crate) sources: Vec<String>,
 }
 
 /// Evidence that the members form one system.

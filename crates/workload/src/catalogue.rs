@@ -7,6 +7,7 @@ mod deciding;
 mod facts;
 mod probes;
 mod recognition;
+mod review;
 mod settings;
 mod storage;
 
@@ -24,6 +25,7 @@ pub use recognition::{
     Condition, Rule, depends_on_configuration, recognise, recognise_configured_set, recognise_pod,
     recognise_set, system_of,
 };
+pub use review::{Reviewed, dotted};
 pub use settings::{Declared, Image, ImageDefault, Setting, Starting, settings_of, topic};
 pub use storage::{DataDirectory, Storage};
 

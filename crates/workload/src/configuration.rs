@@ -1,5 +1,7 @@
 //! The configuration of a container that is in `ConfigMaps`.
 
+pub(crate) mod entries;
+
 use serde_json::{Value, json};
 
 use crate::glob;

@@ -22,6 +22,7 @@
 mod answer;
 mod doubt;
 mod files;
+mod given;
 mod interpreter;
 mod pod;
 mod search;
@@ -40,6 +41,7 @@ use crate::{FieldError, glob};
 
 pub use answer::{Answer, FileKey, Found, OfPod, Place, Reason};
 pub use files::ConfigFile;
+pub use given::Given;
 pub use pod::{ConfigMaps, NoConfigMaps, Pod};
 pub use steps::{Hook, Step};
 pub use traces::{Seen, Trace, Traces, line_in};

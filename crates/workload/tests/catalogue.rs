@@ -1206,6 +1206,12 @@ fn deciding(row: &schema::System) -> Vec<String> {
         let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
         lines.push(format!("Lowers the map {signs}: {} {source}", entry.why));
     }
+    if let Some(review) = &row.review {
+        let (settings, source) = (codes(&review.settings), cite(&review.sources[0]));
+        lines.push(format!(
+            "Settings that lower no verdict: {settings} {source}"
+        ));
+    }
     lines.extend(
         row.assumes
             .iter()
@@ -1232,6 +1238,9 @@ fn signs(when: &[schema::Sign], unless: &[schema::Sign]) -> String {
         schema::Sign::Text(globs) | schema::Sign::Setup(globs) => {
             format!("the text {}", codes(globs))
         }
+        schema::Sign::Exec(globs) => format!("the command or probe {}", codes(globs)),
+        schema::Sign::Image(globs) => format!("the image {}", codes(globs)),
+        schema::Sign::ReadOnly(folders) => format!("the read-only folder {}", codes(folders)),
         schema::Sign::FewerThan(members) => format!("fewer than {members} members"),
     };
     let parts = [("with", when), ("without", unless)].into_iter();

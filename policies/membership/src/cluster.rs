@@ -34,6 +34,15 @@ pub(crate) fn evidence(
     let by_sign = system.cluster_signs().iter().find_map(|entry| {
         let seen = traces.find(&entry.signs)?;
         let statement = match entry.assumes {
+            _ if launch.overlooks(&seen.place) && traces.with_preparing().count() == 1 => {
+                let reason = format!(
+                    "the server does not seem to read the file with {}",
+                    seen.name
+                );
+                let settle =
+                    "name the file in the command, or mount it where the image looks for it";
+                Statement::unknown(Fact::OneCluster, reason, settle)
+            }
             Some(step) => Statement::shown(
                 Fact::OneCluster,
                 format!("{} prepares the members to be joined", seen.name),

@@ -1,29 +1,13 @@
 //! States whether the members form one system, how many may be missing, and whether they come back.
 
-use policy::cluster::{Listed, STATEFUL_SETS};
-use policy::{Disruption, Fact, ObjectRef, Review, RuleError, Statement};
+use policy::cluster::STATEFUL_SETS;
+use policy::{Disruption, Fact, Review, RuleError, Statement};
 use serde_json::Value;
 use workload::catalogue::{About, Doubt, Effect, Model, Sign, System};
 use workload::container::{Role, containers};
-use workload::launch::{Launch, Pod, Traces, line_in};
+use workload::launch::{Launch, Pod, Traces};
 
-use crate::{cluster, spare, start};
-
-/// The objects that can set up a system. Only the checker lists them.
-const SETUP: [&Listed; 2] = [
-    &Listed {
-        api_version: "batch/v1",
-        group: "batch",
-        kind: "Job",
-        mask: &["spec.template.spec.containers"],
-    },
-    &Listed {
-        api_version: "v1",
-        group: "",
-        kind: "ConfigMap",
-        mask: &["data"],
-    },
-];
+use crate::{cluster, doubts, setup, spare};
 
 const BESIDE_ZONES: &[Disruption] = &[Disruption::NodeFails, Disruption::Drain, Disruption::Update];
 
@@ -56,7 +40,7 @@ pub(crate) fn state(review: &Review<'_>) -> Result<(), RuleError> {
             members,
         };
         server.doubts();
-        for doubt in start::doubts(review, system, launch, &server.traces) {
+        for doubt in doubts::about(review, launch, &launches, &server.traces, members) {
             review.state(doubt);
         }
         server.comes_back(&pod);
@@ -173,39 +157,19 @@ impl Server<'_, '_> {
         }
     }
 
-    /// Returns a doubt whose sign is in a `ConfigMap` that names the first pod, or in a Job that names the workload or its Service.
+    /// Returns a doubt whose sign is in the setup of the system.
     fn in_setup(&self, doubt: &Doubt) -> Option<Statement> {
-        let globs = doubt.signs.when.iter().find_map(|sign| match sign {
-            Sign::Setup(globs) => Some(*globs),
-            _ => None,
-        })?;
-        let set = self.review.object.text_at("metadata.name").ok()?;
-        let service = self.review.object.text_at("spec.serviceName").ok()?;
-        let first_pod = format!("{set}-0");
-        let names_it =
-            |text: &&str| text.contains(set) || !service.is_empty() && text.contains(service);
-
-        SETUP.into_iter().find_map(|listed| {
-            let objects = self.review.namespace.list(listed).ok()?;
-            objects.iter().find_map(|object| {
-                let texts = texts(object);
-                let is_its_job = listed.kind == "Job" && texts.iter().any(names_it);
-                let mut about_it = texts
-                    .iter()
-                    .filter(|text| is_its_job || text.contains(&first_pod));
-                let line = about_it.find_map(|text| line_in(text, globs))?;
-
-                let reason = format!("the setup has `{line}`, so {}", doubt.why);
-                Some(
-                    lowered(doubt, Effect::Unknown, reason).in_object(Some(ObjectRef {
-                        api_version: listed.api_version.to_owned(),
-                        kind: listed.kind.to_owned(),
-                        namespace: None,
-                        name: object["metadata"]["name"].as_str().map(str::to_owned),
-                    })),
-                )
+        let globs = |signs: &[Sign]| {
+            signs.iter().find_map(|sign| match sign {
+                Sign::Setup(globs) => Some(*globs),
+                _ => None,
             })
-        })
+        };
+        let excuses = globs(doubt.signs.unless).unwrap_or_default();
+        let (line, object) = setup::line(self.review, globs(doubt.signs.when)?, excuses)?;
+
+        let reason = format!("the setup has `{line}`, so {}", doubt.why);
+        Some(lowered(doubt, Effect::Unknown, reason).in_object(Some(object)))
     }
 
     fn tolerated(&self) {
@@ -299,18 +263,4 @@ fn lowered(doubt: &Doubt, effect: Effect, reason: String) -> Statement {
         Effect::AtRisk => Statement::at_risk(fact, reason, doubt.fix),
         Effect::Refuted => Statement::refuted(fact, reason, doubt.fix),
     }
-}
-
-/// Returns all strings in an object.
-fn texts(object: &Value) -> Vec<&str> {
-    let (mut texts, mut open) = (Vec::new(), vec![object]);
-    while let Some(value) = open.pop() {
-        match value {
-            Value::String(text) => texts.push(text.as_str()),
-            Value::Array(items) => open.extend(items),
-            Value::Object(fields) => open.extend(fields.values()),
-            _ => {}
-        }
-    }
-    texts
 }

@@ -1,6 +1,7 @@
 #![doc = include_str!("../README.md")]
 
 mod cluster;
+mod doubts;
 mod facts;
 mod fault;
 mod findings;
@@ -8,8 +9,8 @@ mod leader;
 mod list;
 mod member;
 mod service;
+mod setup;
 mod spare;
-mod start;
 mod votes;
 
 use std::cell::OnceCell;

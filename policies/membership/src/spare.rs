@@ -93,6 +93,11 @@ fn of_copies<'a>(entry: &Copies, values: &Values<'_, 'a>, members: i64) -> Optio
     let copies = copies
         .and_then(|(number, _)| number)
         .or(entry.copies.default);
+    if let Some(copies) = copies.filter(|copies| *copies > members && entry.signs.when.is_empty()) {
+        limit.is_certain = false;
+        limit.reason = format!("{names} asks for {copies} copies, but there are {members} members");
+        return Some(limit);
+    }
     let copies = copies.unwrap_or(members).min(members);
     let needs = match &entry.needs {
         Some(count) => needs

@@ -1,6 +1,6 @@
 //! Finds the commands that delete data when a pod starts or stops.
 
-use workload::container::Container;
+use workload::container::{Container, Role};
 use workload::glob;
 use workload::launch::{Hook, Launch, Step, Traces, is_in};
 
@@ -24,7 +24,7 @@ pub(crate) struct Deletion<'a> {
     pub(crate) is_certain: bool,
 }
 
-/// Returns the worst command of the container, its hooks or its init containers that deletes from `directory`.
+/// Returns the worst command of the container, its hooks or the other containers that deletes from `directory`.
 ///
 /// It knows `rm`, `mv` and `find`, and misses other programs that delete.
 pub(crate) fn find<'a>(
@@ -33,7 +33,7 @@ pub(crate) fn find<'a>(
     directory: &str,
 ) -> Option<Deletion<'a>> {
     let mut found = Vec::new();
-    for runner in traces.with_preparing() {
+    for runner in [launch].into_iter().chain(traces.others()) {
         let is_own = runner.container().name == launch.container().name;
         let hooks = [Hook::PostStart, Hook::PreStop].map(|hook| runner.steps_of(hook));
         let at_start = runner.steps().into_iter().map(|step| (step, true));
@@ -49,7 +49,8 @@ pub(crate) fn find<'a>(
                 let path = target.trim_end_matches(['*', '/']);
                 // A relative path, or one that begins with a variable, can be anywhere.
                 if !target.starts_with('/') {
-                    return is_recursive.then_some(false);
+                    let is_sidecar = !is_own && runner.container().role != Role::Init;
+                    return (is_recursive && !is_sidecar).then_some(false);
                 }
                 let path = if is_own {
                     path.to_owned()
@@ -65,7 +66,8 @@ pub(crate) fn find<'a>(
             };
 
             if let Some(is_whole) = targets(&step).filter_map(covers).max() {
-                let is_certain = is_whole && is_at_start && !step.is_conditional;
+                let is_before = is_own || runner.container().role == Role::Init;
+                let is_certain = is_whole && is_at_start && is_before && !step.is_conditional;
                 found.push(Deletion {
                     step,
                     container: runner.container().clone(),
@@ -93,7 +95,7 @@ fn targets<'s>(step: &'s Step<'_>) -> impl Iterator<Item = &'s str> {
 /// Returns whether the path names a file without data.
 ///
 /// One log file with a name holds messages. Databases number their logs, so a pattern or a number may be data.
-fn is_leftover(path: &str) -> bool {
+pub(crate) fn is_leftover(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or_default();
     let has_messages = name.strip_suffix(".log").is_some_and(|stem| {
         stem.chars()

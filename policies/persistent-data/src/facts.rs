@@ -10,7 +10,7 @@ use crate::findings::data_beside_volume;
 use crate::findings::data_on_host_path::is_tied;
 use crate::kept::{Directory, Home, directories};
 use crate::volume::{Mount, Mounts, Place};
-use crate::{View, deletion};
+use crate::{View, deletion, writers};
 
 const ONE_AT_A_TIME: &[Disruption] = &[
     Disruption::PodReplaced,
@@ -309,6 +309,10 @@ impl Server<'_, '_> {
                 "remove the command, or name only files without data",
             );
             self.say(statement.at_place(&deletion.step.place));
+        } else if let Some(doubt) =
+            writers::doubt(self.view.review, self.launch, &self.traces, path)
+        {
+            self.say(doubt);
         }
     }
 }

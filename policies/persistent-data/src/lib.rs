@@ -9,6 +9,7 @@ mod kept;
 mod loss;
 mod names;
 mod volume;
+mod writers;
 
 use std::cell::OnceCell;
 

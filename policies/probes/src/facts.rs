@@ -5,6 +5,7 @@ use workload::catalogue::Asks;
 use workload::{FieldError, health};
 
 use crate::container::ProbedContainer;
+use crate::doubts;
 use crate::findings::{readiness_cannot_fail, ready_while_sealed};
 use crate::probe::{Kind, Probe};
 use crate::view::View;
@@ -12,6 +13,10 @@ use crate::view::View;
 const SETTLE: &str = "use a readinessProbe that fails until the member answers requests";
 
 pub(crate) fn state(view: &View<'_>, findings: &[Finding]) -> Result<(), RuleError> {
+    for doubt in doubts::all(view)? {
+        view.review.state(doubt);
+    }
+
     // A pod is ready if all its containers are, so the probe of each server helps.
     let main = view.main.clone()?;
     let mut statements = Vec::new();

@@ -1,6 +1,7 @@
 #![doc = include_str!("../README.md")]
 
 mod container;
+mod doubts;
 mod facts;
 mod findings;
 mod liveness;

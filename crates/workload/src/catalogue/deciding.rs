@@ -25,6 +25,12 @@ pub enum Sign {
     Text(&'static [&'static str]),
     /// The same, but the line can also be in a Job or a `ConfigMap` that sets up the system.
     Setup(&'static [&'static str]),
+    /// The command of the container, of a probe or of a hook is like this, before any shell reads it.
+    Exec(&'static [&'static str]),
+    /// The image has such a name, with its tag.
+    Image(&'static [&'static str]),
+    /// The root file system is read-only, and no volume is at or in one of these folders.
+    ReadOnly(&'static [&'static str]),
     /// The system has fewer members.
     FewerThan(i64),
 }

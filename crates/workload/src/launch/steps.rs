@@ -65,9 +65,26 @@ impl<'a> Launch<'a> {
         self.start.steps()
     }
 
-    /// Returns the same for a hook.
+    /// Returns whether one of its [`Self::steps`] starts the server.
+    pub fn is_server_step(&self, step: &Step<'_>) -> bool {
+        let mut servers = self.start.servers();
+        servers.any(|call| call.words.iter().map(|word| &word.text).eq(&step.words))
+    }
+
+    /// Returns the commands that a hook runs.
     pub fn steps_of(&self, hook: Hook) -> Vec<Step<'a>> {
         self.hook(hook).map_or_else(Vec::new, |start| start.steps())
+    }
+
+    /// Returns the files to which a hook redirects its output.
+    pub fn outputs_of(&self, hook: Hook) -> Vec<String> {
+        self.hook(hook).map_or_else(Vec::new, |start| start.outputs)
+    }
+
+    /// Returns whether it runs something that the manifests do not show: the entrypoint of its image, or a script.
+    pub fn runs_hidden_code(&self) -> bool {
+        let is_hidden = |way| matches!(way, Way::Arguments | Way::UnknownScript);
+        self.start.calls.iter().any(|call| is_hidden(call.way))
     }
 
     fn hook(&self, hook: Hook) -> Option<Start<'a>> {

@@ -7,7 +7,7 @@
 use std::cell::OnceCell;
 
 use super::answer::excerpt;
-use super::{Answer, FileKey, Found, Hook, Launch, Place, Step};
+use super::{Answer, FileKey, Found, Hook, Launch, Place, Step, is_in};
 use crate::catalogue::{Declared, Setting, Sign, Signs};
 use crate::container::Role;
 use crate::shell::assignment;
@@ -248,6 +248,9 @@ impl<'l, 'a> Traces<'l, 'a> {
                     is_certain: false,
                 })
             }),
+            Sign::Exec(globs) => self.launch.exec(globs),
+            Sign::Image(globs) => fits(globs, self.launch.container.image).then(|| self.absence()),
+            Sign::ReadOnly(folders) => self.launch.read_only(folders),
             Sign::FewerThan(members) => (self.members < *members).then(|| self.absence()),
         }
     }
@@ -292,6 +295,47 @@ impl<'a> Launch<'a> {
             field: self.container.node,
             file: None,
         }
+    }
+
+    /// Returns the first command of the container, its probes or its hooks that fits one of the globs.
+    fn exec(&self, globs: &[&str]) -> Option<Seen<'a>> {
+        let fields = [
+            ("command", "the container"),
+            ("startupProbe.exec.command", "the startupProbe"),
+            ("readinessProbe.exec.command", "the readinessProbe"),
+            ("livenessProbe.exec.command", "the livenessProbe"),
+            ("lifecycle.postStart.exec.command", "the postStart hook"),
+        ];
+        fields.into_iter().find_map(|(field, subject)| {
+            let field = self.container.node.dig(field).ok()?;
+            let command = field.strings().ok()?.join(" ");
+            let name: String = command.lines().next()?.chars().take(40).collect();
+            fits(globs, &command).then(|| Seen {
+                words: format!("{subject} runs `{name}`"),
+                name,
+                place: Place { field, file: None },
+                is_certain: false,
+            })
+        })
+    }
+
+    /// Returns the first of these folders to which the container cannot write.
+    fn read_only(&self, folders: &[&str]) -> Option<Seen<'a>> {
+        let field = "securityContext.readOnlyRootFilesystem";
+        let field = self.container.node.dig(field).ok()?;
+        field.boolean().ok()?.filter(|is_on| *is_on)?;
+
+        let mounts = self.mounts.all();
+        let folder = folders.iter().find(|folder| {
+            let mut paths = mounts.iter().map(|mount| mount.path);
+            !paths.any(|path| is_in(path, folder) || is_in(folder, path))
+        })?;
+        Some(Seen {
+            name: (*folder).to_owned(),
+            words: format!("{folder} is read-only"),
+            place: Place { field, file: None },
+            is_certain: false,
+        })
     }
 
     /// Adds its commands, variables, mounts and files. `foreign` are globs over the names of files that configure another program.

@@ -2,6 +2,8 @@
 //!
 //! Each file has one subject. An object that is not in the input limits nothing, so these statements mostly lower a verdict.
 
+mod claims;
+mod controllers;
 mod copies;
 mod deployer;
 mod jobs;
@@ -9,13 +11,16 @@ mod keys;
 mod limit_range;
 mod network;
 mod objects;
+mod operated;
 mod placement;
+mod pod;
 mod pod_security;
 mod quota;
 mod resources;
 mod scaler;
 mod service;
 mod storage;
+mod volumes;
 
 use policy::fact::{Fact, Statement};
 
@@ -27,7 +32,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 12] = [
+const SUBJECTS: [Subject; 17] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -40,6 +45,11 @@ const SUBJECTS: [Subject; 12] = [
     keys::statements,
     scaler::statements,
     copies::statements,
+    pod::statements,
+    claims::statements,
+    volumes::statements,
+    controllers::statements,
+    operated::statements,
 ];
 
 /// Returns the statements about a system, each with the position of the workload that it is about.

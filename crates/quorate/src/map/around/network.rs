@@ -3,6 +3,7 @@
 //! A pod is open in a direction until a policy selects it for that direction. Then the rules of all such policies add up. Source:
 //! `NetworkPolicySpec` in `k8s.io/api/networking/v1/types.go`.
 
+use policy::Disruption;
 use policy::fact::{Fact, Statement};
 use serde_json::Value;
 use workload::catalogue;
@@ -203,7 +204,14 @@ impl<'a> Isolation<'a> {
             (Direction::Egress, None) => "egress to members".to_owned(),
         };
         let fix = format!("allow {traffic} by a rule with their podSelector");
-        Some(self.denial(&traffic, answer, is_needed, fix))
+        let statement = self.denial(&traffic, answer, is_needed, fix);
+        // Members without votes need no others to come back. But if no port is open, no standby follows, and no client writes.
+        let is_closed = port.is_none() && answer == Answer::No;
+        Some(statement.during(if is_closed {
+            &[Disruption::Always]
+        } else {
+            &[]
+        }))
     }
 
     fn to_dns(&self) -> Option<Statement> {

@@ -1,5 +1,6 @@
-//! A `ScaledObject` of KEDA that changes the number of members.
+//! A `HorizontalPodAutoscaler`, or a `ScaledObject` of KEDA, that changes the number of members.
 
+use policy::cluster::AUTOSCALERS;
 use policy::fact::{Fact, Statement};
 
 use crate::map::around::objects::{Around, Object, Workload};
@@ -25,5 +26,31 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         })
     };
     let scalers = around.list("keda.sh/v1alpha1", "ScaledObject", workload.namespace);
-    scalers.iter().flat_map(of_scaler).collect()
+    let autoscalers = around.list(
+        AUTOSCALERS.api_version,
+        AUTOSCALERS.kind,
+        workload.namespace,
+    );
+    let shrinking = autoscalers.iter().filter_map(|it| shrinks(it, workload));
+    scalers
+        .iter()
+        .flat_map(of_scaler)
+        .chain(shrinking)
+        .collect()
+}
+
+fn shrinks(autoscaler: &Object<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let spec = autoscaler.node.get("spec").ok()?;
+    let fewest = spec.int32_at("minReplicas").ok()?.unwrap_or(1);
+    let is_target = spec.text_at("scaleTargetRef.name") == Ok(workload.object.name())
+        && spec.text_at("scaleTargetRef.kind") == Ok(&workload.object.identity.kind);
+
+    (is_target && i64::from(fewest) < workload.replicas).then(|| {
+        let reason = format!("{} can remove members", autoscaler.spoken());
+        let settle = format!("set minReplicas to {}", workload.replicas);
+        let statement = Statement::unknown(Fact::Running, reason, settle);
+        statement
+            .in_object(Some(autoscaler.identity.clone()))
+            .at(spec.path())
+    })
 }

@@ -1,37 +1,122 @@
-//! A Service that is meant for the clients of a system, but selects no pod.
+//! Services by which members or clients do not reach the pods of a system.
 
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
 use serde_json::Value;
+use workload::member::{POD_INDEX, POD_NAME};
 use workload::selector::{Answer, Selector};
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::{Around, Object, Workload};
 
+/// The fault of a Service, and the change that removes it.
+type Doubt = (&'static str, &'static str);
+
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    // The model of an operator lacks labels and ports, and `membership` judges the Service of the members.
+    // The model of an operator lacks labels and ports.
     if workload.created.is_some() {
         return Vec::new();
     }
-    let own = workload.object.node.text_at("spec.serviceName");
+    let services = around.list("v1", "Service", workload.namespace);
 
     let of_service = |service: &Object<'_>| {
         // A Service that cannot be read is not known to be meant for this system.
-        let is_lost = own != Ok(service.name()) && is_lost(around, workload, service) == Ok(true);
-        is_lost.then(|| {
-            let reason = format!(
-                "{} selects no pod, so its clients reach no member",
-                service.spoken()
-            );
-            let settle = "give it the selector of the members, or delete it if nothing uses it";
-            Statement::unknown(Fact::OneCluster, reason, settle)
-                .during(&[Disruption::Always])
+        let (fault, settle) = doubt(around, workload, service, &services).ok()??;
+        let statement = Statement::unknown(
+            Fact::OneCluster,
+            format!("{} {fault}", service.spoken()),
+            settle,
+        );
+        let statement = statement.during(&[Disruption::Always]);
+        Some(
+            statement
                 .in_object(Some(service.identity.clone()))
-                .at(service.node.path().field("spec").field("selector"))
-        })
+                .at(service.node.path().field("spec")),
+        )
     };
-    let services = around.list("v1", "Service", workload.namespace);
     services.iter().filter_map(of_service).collect()
+}
+
+fn doubt(
+    around: &Around<'_>,
+    workload: &Workload<'_>,
+    service: &Object<'_>,
+    all: &[Object<'_>],
+) -> Result<Option<Doubt>, FieldError> {
+    let own = workload.object.node.text_at("spec.serviceName")?;
+    let spec = service.node.get("spec")?;
+    let selector = Selector::read_map(&spec.get("selector")?)?;
+    let selects = selector.matches(&workload.labels);
+    let is_headless = spec.text_at("clusterIP")? == "None";
+    let has_peers = around.members() > 1 && !own.is_empty();
+
+    if service.name() == own && has_peers && selects != Answer::Yes {
+        return Ok(Some((
+            "does not select all members, so they do not find each other by name",
+            "give it the selector of the members",
+        )));
+    }
+    if service.name() != own && is_lost(around, workload, service)? {
+        return Ok(Some((
+            "selects no pod, so its clients reach no member",
+            "give it the selector of the members, or delete it if nothing uses it",
+        )));
+    }
+    let single = all
+        .iter()
+        .filter(|other| selects_one(other, workload))
+        .count();
+    if selects_one(service, workload)
+        && i64::try_from(single).is_ok_and(|it| it < workload.replicas)
+    {
+        return Ok(Some((
+            "selects a single pod, so its clients depend on that one",
+            "select all members, or add such a Service for each",
+        )));
+    }
+    if selects != Answer::Yes {
+        return Ok(None);
+    }
+
+    let ports = spec.items_at("ports")?;
+    let is_for_metrics = ["metrics", "exporter"]
+        .iter()
+        .any(|it| service.name().contains(it));
+    let is_closed = !ports.is_empty()
+        && !workload.ports.is_empty()
+        && !ports.iter().any(|it| is_served(it, workload));
+    Ok(if is_headless {
+        let is_meant = has_peers && all.iter().all(|other| other.name() != own);
+        is_meant.then_some((
+            "selects the members, but spec.serviceName names another one, so the pods have no names",
+            "use the same name in both",
+        ))
+    } else if is_closed && !is_for_metrics {
+        Some((
+            "leads to no port that the members declare",
+            "correct its targetPort",
+        ))
+    } else {
+        (spec.text_at("internalTrafficPolicy")? == "Local").then_some((
+            "leads each client only to the member on its own node",
+            "remove internalTrafficPolicy",
+        ))
+    })
+}
+
+/// Returns whether a Service selects one pod of the workload by its name or its ordinal.
+fn selects_one(service: &Object<'_>, workload: &Workload<'_>) -> bool {
+    let Ok(labels) = service.node.dig("spec.selector") else {
+        return false;
+    };
+    let value = |key| labels.entry(key).ok()?.string().ok()?;
+    let is_own = match value(POD_NAME) {
+        Some(pod) => pod
+            .rsplit_once('-')
+            .is_some_and(|(set, _)| set == workload.object.name()),
+        None => value(POD_INDEX).is_some(),
+    };
+    is_own && Selector::read_map(&labels).is_ok_and(|it| it.matches(&workload.labels) != Answer::No)
 }
 
 /// Returns whether the Service has the name and a port of the workload, and selects no pod of the namespace.

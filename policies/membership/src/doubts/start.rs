@@ -1,30 +1,52 @@
-//! Doubts about the start of a member. None of them is a finding, because an image or a script can make up for each.
+//! Doubts about the start of a member: its identity, its heap and its files.
 
-use policy::{Disruption, Fact, Review, Statement};
+use policy::{Fact, Review, Statement};
 use serde_json::Value;
 use workload::catalogue::{System, topic};
-use workload::container::Role;
 use workload::glob;
 use workload::launch::{FileKey, Launch, OfPod, Traces};
 
-/// Returns the doubts about a container that runs `system`.
-pub(crate) fn doubts(
-    review: &Review<'_>,
-    system: &System,
-    launch: &Launch<'_>,
-    traces: &Traces<'_, '_>,
-) -> Vec<Statement> {
-    let set = review.object.text_at("metadata.name").unwrap_or_default();
-    let service = review.object.text_at("spec.serviceName").unwrap_or(set);
+use super::Subject;
+
+pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
+    let Subject {
+        review,
+        system,
+        launch,
+        traces,
+        ..
+    } = subject;
     let doubts = [
         changing_name(system, launch, traces),
         heap_above_maximum(system, traces),
-        waits_for_members(traces, service),
         ordinal_not_listed(review, system, launch, traces),
         quoted_variable(launch, traces),
         probe_on_unknown_port(launch, traces),
+        missing_file(launch),
+        expects_more_members(subject),
     ];
     doubts.into_iter().flatten().collect()
+}
+
+fn missing_file(launch: &Launch<'_>) -> Option<Statement> {
+    let (path, place) = launch.missing_file()?;
+    let reason = format!("the command names {path}, which the ConfigMap there does not have");
+    Some(Statement::unknown(Fact::Running, reason, "name a key of the ConfigMap").at_place(place))
+}
+
+/// Returns the doubt if a setting counts more members than there are.
+fn expects_more_members(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let names = subject.system.membership.iter();
+    let mut values = names.flat_map(|name| subject.traces.values(&[*name]));
+    values.find_map(|trace| {
+        let expected = i64::from(trace.first().parse::<u8>().ok()?);
+        let (name, members) = (trace.found.name.name(), subject.members);
+        (expected > members).then(|| {
+            let reason = format!("{name} waits for {expected} members, but there are {members}");
+            Statement::unknown(Fact::Running, reason, format!("set it to {members}"))
+                .at_place(&trace.found.place)
+        })
+    })
 }
 
 /// Returns the doubt if the identity or a directory of a member has the UID or the address of its pod.
@@ -51,18 +73,19 @@ fn changing_name(
         let field = variable.node.text_at("valueFrom.fieldRef.fieldPath").ok()?;
         let reference = format!("$({})", variable.name);
         let is_used = values.iter().any(|value| value.contains(&reference));
-        let changes = field == "metadata.uid" || traces.has_pod_address(&reference);
+        let changes = ["metadata.uid", "spec.nodeName", "status.hostIP"].contains(&field)
+ || traces.has_pod_address(&reference);
 
         (is_used && changes).then(|| {
             let reason = format!(
-                "the identity or a directory of a member has {field}, which changes with each pod"
+                "the identity or a directory of a member has {field}, which can change with each pod"
             );
             Statement::unknown(Fact::Rejoins, reason, "use metadata.name").at(variable.node.path())
         })
     })
 }
 
-/// Returns the doubt if `-Xms` is above `-Xmx`. Of two equal options, Java takes the last.
+/// Returns the doubt if `-Xms` is above `-Xmx`, or differs where it must not. Of two equal options, Java takes the last.
 fn heap_above_maximum(system: &System, traces: &Traces<'_, '_>) -> Option<Statement> {
     let options = system
         .setting(topic::JVM_OPTIONS)
@@ -81,52 +104,17 @@ fn heap_above_maximum(system: &System, traces: &Traces<'_, '_>) -> Option<Statem
                     .find_map(|(unit, shift)| Some((size.strip_suffix(unit)?, shift)))?;
                 number.parse::<u64>().ok()?.checked_mul(1 << shift)
             };
-            (size("-Xms")? > size("-Xmx")?).then(|| {
-                let reason = "-Xms is above -Xmx, and Java does not start with these options";
-                Statement::unknown(Fact::Running, reason, "give both the same size")
-                    .at_place(&trace.found.place)
-            })
+            let (first, most) = (size("-Xms")?, size("-Xmx")?);
+            let reason = if first > most {
+                "-Xms is above -Xmx, and Java does not start with these options"
+            } else if first < most && system.reviewed()?.needs_fixed_heap {
+                "-Xms differs from -Xmx, and the server may refuse to start with that"
+            } else {
+                return None;
+            };
+            let statement = Statement::unknown(Fact::Running, reason, "give both the same size");
+            Some(statement.at_place(&trace.found.place))
         })
-}
-
-/// Returns the doubt if an init container has a loop that connects to the Service of the members.
-///
-/// It misses loops in mounted scripts, and programs that wait by themselves.
-fn waits_for_members(traces: &Traces<'_, '_>, service: &str) -> Option<Statement> {
-    let is_member = |word: &String| {
-        let host = word.rsplit("//").next().unwrap_or_default();
-        let mut labels = host.split([':', '/', '.']).take(2);
-        !word.starts_with('/') && labels.any(|label| label == service)
-    };
-    let has_loop = |launch: &Launch<'_>| {
-        let fields = ["command", "args"].map(|field| launch.container().node.value_at(field));
-        let words = fields.into_iter().flatten().filter_map(Value::as_array);
-        let mut words = words.flatten().filter_map(Value::as_str);
-        words.any(|text| text.contains("until ") || text.contains("while "))
-    };
-
-    let mut others = traces.others().iter();
-    let waiting = others.find(|other| {
-        // A name resolves before any member runs.
-        let connects = other.steps().iter().any(|step| {
-            !["nslookup", "getent", "dig", "host", "ping"].contains(&step.program())
-                && step.words.iter().skip(1).any(is_member)
-        });
-        other.container().role == Role::Init && connects && has_loop(other)
-    })?;
-
-    let container = waiting.container();
-    let reason = format!(
-        "init container {:?} seems to wait for {service}, which does not answer after a full stop",
-        container.name
-    );
-    let statement =
-        Statement::unknown(Fact::Restarts, reason, "let the server wait for the others");
-    Some(
-        statement
-            .during(&[Disruption::FullRestart])
-            .at(container.node.path()),
-    )
 }
 
 /// Returns the doubt if each member takes its ordinal as its identity, but the list of members counts from another number.
@@ -149,7 +137,7 @@ fn ordinal_not_listed(
     let entries = lists.first()?.found.value.split([' ', ',', '\n']);
     let numbers = entries.filter_map(|entry| {
         system
-            .member_in(entry.split_once('=')?.0)
+            .member_in(entry.split_once(['=', '@'])?.0)
             .parse::<i32>()
             .ok()
     });

@@ -1,0 +1,110 @@
+//! Custom resources and annotations by which a controller that Quorate does not know acts on the members.
+
+use policy::Disruption;
+use policy::fact::{Fact, Statement};
+use workload::Node;
+use workload::selector::{Answer, Selector};
+
+use crate::map::around::objects::{Around, Object, Workload};
+
+/// The fields in which custom resources usually name a workload, and those in which they select pods.
+const TARGETS: [&str; 4] = [
+    "spec.targetRef.name",
+    "spec.scaleTargetRef.name",
+    "spec.workloadRef.name",
+    "spec.target.name",
+];
+const SELECTORS: [&str; 5] = [
+    "spec.selector.matchLabels",
+    "spec.selector.labelSelectors",
+    "spec.podSelector.matchLabels",
+    "spec.labelSelector.matchLabels",
+    "spec.workloadSelector.labels",
+];
+
+/// Parts of the names of kinds that only watch pods or fill Secrets, or that another subject judges.
+const PASSIVE: [&str; 9] = [
+    "Backup",
+    "Monitor",
+    "NetworkPolicy",
+    "Scrape",
+    "ScaledObject",
+    "Secret",
+    "Telemetry",
+    "VerticalPodAutoscaler",
+    "Flow",
+];
+
+/// Parts of the annotations by which a workload is scaled down or deleted at some time.
+const TIMERS: [&str; 4] = [
+    "downscaler/uptime",
+    "downscaler/downtime",
+    "janitor/ttl",
+    "janitor/expires",
+];
+
+pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
+    let positions = around
+        .applied
+        .namespaces
+        .get(workload.namespace)
+        .into_iter()
+        .flatten();
+    let objects = positions.map(|position| Object::at(around.applied, *position));
+    let mut acting = objects.filter(|object| {
+        let group = object
+            .identity
+            .api_version
+            .split('/')
+            .next()
+            .unwrap_or_default();
+        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+        is_custom
+            && !PASSIVE
+                .iter()
+                .any(|part| object.identity.kind.contains(part))
+    });
+
+    let by_resource = acting
+        .find(|object| is_about(&object.node, workload))
+        .map(|object| {
+            let reason = format!(
+                "Quorate does not read {}, which is about the members",
+                object.spoken()
+            );
+            let statement = Statement::unknown(
+                Fact::Running,
+                reason,
+                "check that it neither stops nor separates them",
+            );
+            statement.in_object(Some(object.identity.clone()))
+        });
+    by_resource.into_iter().chain(timer(workload)).collect()
+}
+
+fn is_about(object: &Node<'_>, workload: &Workload<'_>) -> bool {
+    let selects = |field| {
+        let selector = object
+            .dig(field)
+            .and_then(|labels| Selector::read_map(&labels));
+        selector.is_ok_and(|it| {
+            !it.requirements().is_empty() && it.matches(&workload.labels) == Answer::Yes
+        })
+    };
+    let names_it = |field| object.text_at(field) == Ok(workload.object.name());
+    TARGETS.into_iter().any(names_it) || SELECTORS.into_iter().any(selects)
+}
+
+fn timer(workload: &Workload<'_>) -> Option<Statement> {
+    let annotations = workload.object.node.dig("metadata.annotations").ok()?;
+    let mut keys = annotations.object().ok()??.keys();
+    let key = keys.find(|key| TIMERS.contains(&key.as_str()))?;
+
+    let reason = format!("the annotation {key} lets a controller stop all members");
+    let statement = Statement::unknown(Fact::Running, reason, "remove the annotation");
+    Some(
+        statement
+            .during(&[Disruption::Always])
+            .at(annotations.path().key(key)),
+    )
+}

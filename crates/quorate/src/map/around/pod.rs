@@ -1,0 +1,191 @@
+//! Fields of a pod that keep it from starting, from finding the other members, or from following a drain.
+//!
+//! Source: `PodSpec` in `k8s.io/api/core/v1/types.go`.
+
+use policy::Disruption;
+use policy::fact::{Fact, Statement};
+use workload::container::Role;
+use workload::{FieldError, Node};
+
+use crate::map::around::objects::{Around, Workload};
+use crate::map::around::resources::{self, Amount, ONE};
+
+const MEBIBYTE: Amount = ONE << 20;
+
+pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
+    if workload.created.is_some() {
+        return Vec::new();
+    }
+    workload.object.states(Fact::Running, || {
+        let mut all = vec![
+            deadline(&workload.pod)?,
+            gates(&workload.pod)?,
+            without_room(around, workload),
+            never_pulled(workload)?,
+        ];
+        if around.members() > 1 {
+            all.push(names(workload)?);
+            all.push(tolerations(&workload.pod)?);
+            all.push(low_priority(around, workload)?);
+        }
+        Ok(all.into_iter().flatten())
+    })
+}
+
+/// Source: `ValidateStatefulSetSpec` and `ValidatePodTemplateSpecForReplicaSet` in `pkg/apis/apps/validation`.
+fn deadline(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    let field = pod.get("activeDeadlineSeconds")?;
+    Ok(field.is_present().then(|| {
+        let reason =
+            "the API server refuses activeDeadlineSeconds in the template of this workload";
+        Statement::refuted(Fact::Running, reason, "remove the field").at(field.path())
+    }))
+}
+
+fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    for (field, fact, effect) in [
+        ("schedulingGates", Fact::Rejoins, "is scheduled"),
+        ("readinessGates", Fact::Readiness, "is ready"),
+    ] {
+        if let Some(gate) = pod.items_at(field)?.first() {
+            let reason =
+                format!("a new pod {effect} only after a controller has opened its {field}");
+            let settle = "remove the gate, unless such a controller runs";
+            return Ok(Some(
+                Statement::unknown(fact, reason, settle).at(gate.path()),
+            ));
+        }
+    }
+    Ok(None)
+}
+
+fn never_pulled(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    for container in &workload.containers {
+        let policy = container.node.get("imagePullPolicy")?;
+        if policy.string()? == Some("Never") {
+            let reason =
+                "with imagePullPolicy: Never, a pod starts only on a node that has the image";
+            let statement = Statement::unknown(Fact::Rejoins, reason, "use IfNotPresent");
+            return Ok(Some(statement.at(policy.path())));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the doubt about a limit that looks like a wrong unit, or that leaves no room for the heap or the cache of a server.
+fn without_room(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let system = around.system.system.and_then(workload::catalogue::system);
+    workload.containers.iter().find_map(|container| {
+        let has_heap = system.is_some_and(|it| {
+            !it.heap().is_empty()
+                && it.is_named_by(container.image)
+                && container.role == Role::Regular
+        });
+        let least = [
+            ("memory", if has_heap { 256 } else { 8 }),
+            ("ephemeral-storage", 8),
+        ];
+        let (resource, least) = least.into_iter().find(|(resource, least)| {
+            let limit = resources::own(&container.node, "limits", resource);
+            limit.is_some_and(|limit| limit > 0 && limit < least * MEBIBYTE)
+        })?;
+
+        let reason = format!(
+            "container {:?} may not start in less than {least}Mi of {resource}",
+            container.name
+        );
+        let statement = Statement::unknown(Fact::Running, reason, "raise the limit");
+        Some(statement.at(container.node.path().field("resources")))
+    })
+}
+
+/// Returns the doubt if the pods do not look up the names of members in the DNS of the cluster.
+fn names(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    let pod = &workload.pod;
+    let policy = pod.get("dnsPolicy")?;
+    let is_on_node = pod.boolean_at("hostNetwork")? == Some(true);
+    let uses_cluster = match policy.string()? {
+        Some("ClusterFirstWithHostNet") => true,
+        None | Some("ClusterFirst") => !is_on_node,
+        Some(_) => false,
+    };
+    if !uses_cluster {
+        let reason = "with this dnsPolicy, the pods do not ask the DNS of the cluster for the names of members";
+        let right = if is_on_node {
+            "ClusterFirstWithHostNet"
+        } else {
+            "ClusterFirst"
+        };
+        let statement = Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            format!("set dnsPolicy to {right}"),
+        );
+        return Ok(Some(statement.at(policy.path())));
+    }
+
+    let prefix = format!("{}-", workload.object.name());
+    for alias in pod.items_at("hostAliases")? {
+        if let Some(name) = alias
+            .strings_at("hostnames")?
+            .iter()
+            .find(|it| it.starts_with(&prefix))
+        {
+            let reason =
+                format!("hostAliases fixes the address of {name}, but a new pod gets another one");
+            let statement = Statement::unknown(Fact::OneCluster, reason, "remove the entry");
+            return Ok(Some(statement.at(alias.path())));
+        }
+    }
+    Ok(None)
+}
+
+fn tolerations(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    for toleration in pod.items_at("tolerations")? {
+        let (key, effect) = (toleration.text_at("key")?, toleration.text_at("effect")?);
+        let is_cordon = key == "node.kubernetes.io/unschedulable"
+            || key.is_empty() && toleration.text_at("operator")? == "Exists";
+        // Kubernetes sets its own taints only on a node that has failed.
+        let is_timed =
+            toleration.value_at("tolerationSeconds").is_some() && !key.contains("kubernetes.io/");
+
+        let (reason, settle) = if is_cordon && ["", "NoSchedule"].contains(&effect) {
+            (
+                "the pods tolerate a cordon, so an evicted one can return to the drained node",
+                "tolerate only the taints of your own nodes",
+            )
+        } else if is_timed {
+            (
+                "after tolerationSeconds, the taint removes the pods without asking the budget",
+                "remove tolerationSeconds",
+            )
+        } else {
+            continue;
+        };
+        return Ok(Some(
+            Statement::unknown(Fact::Evicted, reason, settle).at(toleration.path()),
+        ));
+    }
+    Ok(None)
+}
+
+fn low_priority(
+    around: &Around<'_>,
+    workload: &Workload<'_>,
+) -> Result<Option<Statement>, FieldError> {
+    let name = workload.pod.get("priorityClassName")?;
+    let class = name
+        .string()?
+        .and_then(|name| around.find("scheduling.k8s.io/v1", "PriorityClass", "", name));
+    let class = class.filter(|class| class.node.int32_at("value").is_ok_and(|it| it < Some(0)));
+    Ok(class.map(|class| {
+        let reason = format!(
+            "{} is below the default, so other pods can preempt members against the budget",
+            class.spoken()
+        );
+        let statement = Statement::unknown(Fact::Evicted, reason, "use a higher priority");
+        statement
+            .during(&[Disruption::Drain, Disruption::NodeFails])
+            .at(name.path())
+    }))
+}

@@ -1,0 +1,210 @@
+//! All settings that the manifests give a server, also those that the catalogue does not name.
+//!
+//! It misses the settings in Secrets, and those that a script writes into a file.
+
+use super::start::Way;
+use super::{FileKey, Launch, Place};
+use crate::catalogue::dotted;
+use crate::configuration::entries::{directives, entries};
+use crate::shell::assignment;
+
+/// The most settings of one container that are returned.
+const MOST_SETTINGS: usize = 2000;
+/// The extensions of configuration files.
+const EXTENSIONS: [&str; 9] = [
+    "cfg",
+    "cnf",
+    "conf",
+    "hcl",
+    "ini",
+    "json",
+    "properties",
+    "yaml",
+    "yml",
+];
+
+/// A flag, a variable or a key, with its value.
+#[derive(Debug, Clone)]
+pub struct Given<'a> {
+    /// Its name as it is written.
+    pub name: String,
+    /// The words of the name, as [`dotted`] returns them.
+    pub words: String,
+    /// The items of the value without quotes, with commas between them. Empty for a flag without a value.
+    pub value: String,
+    /// Whether it is a variable. Not every variable is meant for the server.
+    pub is_variable: bool,
+    /// The place.
+    pub place: Place<'a>,
+}
+
+impl<'a> Given<'a> {
+    fn new(name: &str, value: &str, place: &Place<'a>) -> Self {
+        let items = value.split(|letter: char| letter.is_whitespace() || ",\"'".contains(letter));
+        let items: Vec<&str> = items.filter(|item| !item.is_empty()).collect();
+        Self {
+            name: name.chars().take(100).collect(),
+            words: dotted(name),
+            value: items.join(","),
+            is_variable: false,
+            place: place.clone(),
+        }
+    }
+
+    /// Returns whether a word of its name is one of these. A word with `*` at its end is a beginning.
+    pub fn has_word(&self, wanted: &[&str]) -> bool {
+        let mut words = self.words.split('.');
+        words.any(|word| wanted.iter().any(|it| crate::glob::matches(it, word)))
+    }
+}
+
+impl<'a> Launch<'a> {
+    /// Returns the flags of its server, its variables, and the keys of its files.
+    pub fn given(&self) -> Vec<Given<'a>> {
+        let mut all = Vec::new();
+        for call in self.start.servers() {
+            if let Some(first) = call.words.first() {
+                let words = call.words.iter().map(|word| word.text.as_str());
+                add_arguments(&words.collect::<Vec<_>>(), &first.place, &mut all);
+            }
+        }
+        self.add_variables(&mut all);
+        self.add_keys(&mut all);
+        all.truncate(MOST_SETTINGS);
+        all
+    }
+
+    /// Returns whether it starts a program at once, so that nothing edits its files or expands `$NAME` before.
+    pub fn starts_at_once(&self) -> bool {
+        let node = self.container.node;
+        let words = ["command", "args"].map(|field| node.strings_at(field).unwrap_or_default());
+        let first = words.iter().flatten().next().copied().unwrap_or_default();
+        let is_script = first.ends_with("sh") || words.iter().flatten().any(|it| it.contains('\n'));
+        !is_script
+            && self
+                .start
+                .calls
+                .iter()
+                .all(|it| it.way != Way::UnknownScript)
+    }
+
+    /// Returns the files to which its commands redirect their output.
+    pub fn outputs(&self) -> &[String] {
+        &self.start.outputs
+    }
+
+    /// Returns a path in its command that lies in a mounted `ConfigMap`, which has no such file.
+    pub fn missing_file(&self) -> Option<(&str, &Place<'a>)> {
+        let files = self.files();
+        let words = self.start.servers().flat_map(|call| &call.words);
+        let mut paths = words.filter_map(|word| Some((word.text.rsplit('=').next()?, &word.place)));
+        paths.find(|(path, _)| {
+            let Some(mount) = self.mounts.holding(path) else {
+                return false;
+            };
+            let mut complete = files.complete.iter();
+            let is_known = complete.any(|at| self.mounts.all()[*at].path == mount.path);
+            let path = path.trim_end_matches('/');
+            let mut all = files.all.iter();
+            is_known
+                && is_configuration(path)
+                && !path.contains('$')
+                && !all.any(|file| super::is_in(&file.path, path))
+        })
+    }
+
+    /// Returns whether the image has known places for configuration, and nothing leads it to the file with a value.
+    pub fn overlooks(&self, place: &Place<'_>) -> bool {
+        let (Some(image), Some(key)) = (self.image, &place.file) else {
+            return false;
+        };
+        let mut files = self.files().all.iter();
+        let Some(file) = files.find(|file| file.content.key == key.key) else {
+            return false;
+        };
+
+        let mut paths = self.words().filter_map(|(word, _)| word.rsplit('=').next());
+        let is_named = paths.any(|path| super::is_in(&file.path, path.trim_end_matches('/')));
+        let is_moved = self.written(image.moved_by).is_some();
+        self.starts_at_once() && !is_named && !is_moved && !self.reads(place)
+    }
+
+    fn add_variables(&self, all: &mut Vec<Given<'a>>) {
+        let inherited = self.variables.inherited();
+        let declared = self.variables.declared().map(|(name, _)| name);
+        let inherited = inherited.iter().map(|(name, _)| name.as_str());
+        let assigned = self.start.assignments.keys().map(String::as_str);
+        let names = declared.chain(inherited);
+        let names = names.chain(assigned.filter(|name| !self.variables.has(name)));
+
+        for name in names.take(MOST_SETTINGS) {
+            let Some(value) = self.exported(name) else {
+                continue;
+            };
+            all.push(Given {
+                is_variable: true,
+                ..Given::new(name, &value.text, &value.place)
+            });
+
+            // Such variables hold further flags or keys.
+            let holders = ["ARGS", "EXTRA", "FLAGS", "OPT"];
+            if holders.iter().any(|part| name.contains(part)) {
+                let words: Vec<&str> = value.text.split_whitespace().collect();
+                add_arguments(&words, &value.place, all);
+            }
+        }
+    }
+
+    fn add_keys(&self, all: &mut Vec<Given<'a>>) {
+        let starting = self.starting();
+        for file in self.files().configuration() {
+            let (key, text) = (&file.content.key, &file.content.text);
+            let mut foreign = starting
+                .foreign_files
+                .iter()
+                .chain(&["log4j*", "*definitions*"]);
+            if !is_configuration(key) || foreign.any(|glob| crate::glob::matches(glob, key)) {
+                continue;
+            }
+
+            let place = Place {
+                field: self.container.node,
+                file: Some(FileKey {
+                    map: file.content.map.clone(),
+                    key: key.clone(),
+                }),
+            };
+            let read = if starting.has_directives {
+                directives
+            } else {
+                entries
+            };
+            let keys = read(text).into_iter().take(MOST_SETTINGS);
+            all.extend(keys.map(|(name, value)| Given::new(&name, &value, &place)));
+        }
+    }
+}
+
+fn is_configuration(path: &str) -> bool {
+    let extension = path.rsplit_once('.').map(|(_, extension)| extension);
+    extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
+}
+
+/// Adds flags with their values, Java's `-Dkey=value`, and the `key=value` that follows a flag such as `--override`.
+fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>) {
+    let is_key = |name: &str| assignment(&format!("{}=", name.replace(['.', '-'], "_"))).is_some();
+    for (position, word) in words.iter().enumerate().take(MOST_SETTINGS) {
+        match word.split_once('=') {
+            Some(("--setParameter" | "--override", inner)) => add_arguments(&[inner], place, all),
+            Some((name, value)) if !name.starts_with("-X") && is_key(name) => {
+                all.push(Given::new(name.trim_start_matches("-D"), value, place));
+            }
+            None if word.starts_with('-') && !word.starts_with("-X") => {
+                let values = words.iter().skip(position + 1).take(4).copied();
+                let values: Vec<&str> = values.take_while(|it| !it.starts_with('-')).collect();
+                all.push(Given::new(word, &values.join(" "), place));
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,278 @@
+//! Doubts about the names and addresses by which members find each other.
+//!
+//! A pod of a StatefulSet has the name `POD.SERVICE.NAMESPACE.svc`, and no shorter one than `POD.SERVICE`. Source: "Stable Network ID" in
+//! <https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/>.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use policy::{Disruption, Fact, Statement};
+use workload::launch::{Given, OfPod};
+
+use super::{AUXILIARY, Subject};
+
+/// Stands for the ordinal of the pod that reads a setting.
+const OWN: &str = "_";
+
+/// The words of settings with which a server names itself to others.
+const ADVERTISING: [&str; 3] = ["advertis*", "announce", "nodename"];
+
+/// A host in the value of a setting.
+pub(super) struct Address {
+    /// Empty without one.
+    pub(super) scheme: String,
+    pub(super) host: String,
+    pub(super) port: Option<i32>,
+    /// Whether it stands after `//` or `@`, or before a port. Another word can be a mere name.
+    is_certain: bool,
+}
+
+/// Returns the hosts in a value. The name of the pod that reads it becomes `SET-_`.
+pub(super) fn addresses(subject: &Subject<'_, '_>, value: &str) -> Vec<Address> {
+    let own = format!("{}-{OWN}", subject.set);
+    let mut value = value.replace("$(hostname)", &own);
+    let names = subject.launch.declared_variables().map(|(name, _)| name);
+    for name in names.chain(["HOSTNAME"]).take(200) {
+        if subject.launch.of_pod(&format!("$({name})")) == Some(OfPod::Name) {
+            for reference in [
+                format!("$({name})"),
+                format!("${{{name}}}"),
+                format!("${name}"),
+            ] {
+                value = value.replace(&reference, &own);
+            }
+        }
+    }
+
+    let items = value.split([',', ';']).take(100);
+    let address = |item: &str| {
+        let item = item.rsplit('=').next().unwrap_or_default();
+        let (scheme, rest) = item.split_once("://").unwrap_or(("", item));
+        let location = rest.split('/').next().unwrap_or_default();
+        let location = location.rsplit('@').next().unwrap_or_default();
+        let start = location.rfind(']').unwrap_or(0);
+        let end = location[start..]
+            .find(':')
+            .map_or(location.len(), |at| start + at);
+        let port = location[end..]
+            .split(':')
+            .nth(1)
+            .and_then(|it| it.parse().ok());
+        Address {
+            scheme: scheme.to_lowercase(),
+            host: location[..end].trim_end_matches('.').to_owned(),
+            port,
+            is_certain: port.is_some() || item.contains('@') || !scheme.is_empty(),
+        }
+    };
+    items.map(address).collect()
+}
+
+impl Address {
+    /// Returns the ordinal if it names a pod of this StatefulSet.
+    pub(super) fn ordinal<'h>(&'h self, set: &str) -> Option<&'h str> {
+        let (name, ordinal) = self.pod()?;
+        (name == set).then_some(ordinal)
+    }
+
+    /// Returns the StatefulSet and the ordinal of the pod that it names.
+    fn pod(&self) -> Option<(&str, &str)> {
+        let (set, ordinal) = self.host.split('.').next()?.rsplit_once('-')?;
+        let is_ordinal =
+            ordinal == OWN || ordinal.starts_with('{') || ordinal.parse::<u16>().is_ok();
+        is_ordinal.then_some((set, ordinal))
+    }
+
+    fn is_loopback(&self) -> bool {
+        let host = self.host.trim_matches(['[', ']', '-', '_']);
+        host.starts_with("127.") || ["localhost", "local", "::1"].contains(&host)
+    }
+}
+
+pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
+    if !subject.has_peers() {
+        return Vec::new();
+    }
+
+    let mut doubts = Vec::from_iter(short_list(subject));
+    for given in subject.settings().filter(|it| !it.has_word(&AUXILIARY)) {
+        let all = addresses(subject, &given.value);
+        let doubt = only_loopback(subject, given, &all)
+            .or_else(|| same_for_all(subject, given, &all))
+            .or_else(|| all.iter().find_map(|it| no_such_pod(subject, given, it)));
+        doubts.extend(doubt.map(|it| it.during(&[Disruption::Always]).at_place(&given.place)));
+    }
+    doubts
+}
+
+/// Returns the doubt if a name looks like that of a member, but no pod has it.
+fn no_such_pod(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    address: &Address,
+) -> Option<Statement> {
+    let Subject {
+        review, service, ..
+    } = subject;
+    let (set, ordinal) = address.pod()?;
+    let labels: Vec<&str> = address.host.split('.').collect();
+    let exists = |api_version, kind, name| {
+        let object = review.namespace.get(api_version, kind, name);
+        object.is_ok_and(|it| it.is_some())
+    };
+    let has_own_names =
+        ["dnsConfig.searches", "hostAliases"].map(|field| review.pod_spec().ok()?.value_at(field));
+    let is_written = |label: &str| !label.contains(['$', '{', '}']);
+    if exists("v1", "Service", labels[0]) || has_own_names.iter().any(Option::is_some) {
+        return None;
+    }
+
+    let namespace = review.namespace.name();
+    let problem = match labels[..] {
+        [_, listed, ..] if set != subject.set => {
+            let is_lost = listed == *service && !exists("apps/v1", "StatefulSet", set);
+            is_lost.then(|| format!("there is no StatefulSet {set}"))
+        }
+        _ if set != subject.set => None,
+        [_] if address.is_certain
+            && (ordinal != OWN || is_advertised(given) && !given.value.contains('@')) =>
+        {
+            Some(format!(
+                "a pod is known only together with its Service {service}"
+            ))
+        }
+        [_, listed] | [_, listed, _, "svc", ..] | [_, listed, "svc", ..]
+            if listed != *service && is_written(listed) =>
+        {
+            Some(format!("the Service of the pods is {service}"))
+        }
+        [_, listed, other] if other == namespace && listed != *service && is_written(listed) => {
+            Some(format!("the Service of the pods is {service}"))
+        }
+        [_, listed, "svc" | "cluster", ..] | [_, listed, _, "cluster", ..]
+            if listed == *service =>
+        {
+            Some(format!(
+                "the full name of a pod is POD.{service}.NAMESPACE.svc"
+            ))
+        }
+        // Without a namespace in the manifests, the list may name the right one.
+        [_, listed, other, ..]
+            if listed == *service
+                && is_written(other)
+                && other != namespace
+                && namespace != "default" =>
+        {
+            Some(format!("the pods are in the namespace {namespace}"))
+        }
+        _ => {
+            let pods = review.members().ok()?;
+            let number = ordinal.parse::<i64>().ok()? - pods.first_ordinal;
+            let is_absent =
+                !(0..pods.replicas).contains(&number) && pods.replicas == subject.members;
+            is_absent.then(|| "there is no such pod".to_owned())
+        }
+    }?;
+
+    let host = address.host.replace(&format!("{set}-{OWN}"), "POD");
+    let reason = format!("{} has the name {host}, but {problem}", given.name);
+    let settle = format!("name the pods as {}-N.{service}", subject.set);
+    Some(Statement::unknown(Fact::OneCluster, reason, settle))
+}
+
+fn is_advertised(given: &Given<'_>) -> bool {
+    let endings = ["node.address", "node.name", "cluster.addr"];
+    given.has_word(&ADVERTISING) || endings.iter().any(|it| given.words.ends_with(it))
+}
+
+/// Returns the doubt if a server listens on a port only on loopback, or tells others to find it there.
+fn only_loopback(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_own =
+        given.has_word(&["address", "bind*", "listen*"]) || given.words.ends_with("network.host");
+    if !is_own
+        && !is_advertised(given)
+        && !given.has_word(&["join", "route*", "seed*", "servers", "voters"])
+    {
+        return None;
+    }
+
+    let ports = subject.launch.container().ports().ok()?;
+    let is_declared = |port| ports.iter().any(|it| it.container_port == port);
+    let mut others = all.iter().filter(|it| !it.is_loopback());
+    let is_alone = |address: &&Address| {
+        let mut others = others.clone();
+        is_declared(address.port) && !others.any(|other| other.port == address.port)
+    };
+    let is_closed = all
+        .iter()
+        .filter(|it| it.is_loopback())
+        .any(|it| is_alone(&it))
+        || !given.value.is_empty() && others.next().is_none();
+
+    is_closed.then(|| {
+        let reason = format!(
+            "{} has only a loopback address, which no other pod reaches",
+            given.name
+        );
+        Statement::unknown(Fact::OneCluster, reason, "use an address of the pod")
+    })
+}
+
+/// Returns the doubt if all members tell the others the same address.
+fn same_for_all(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_name = |address: &Address| {
+        let host = address.host.to_lowercase();
+        let is_switch = ["", "true", "false", "yes", "no"].contains(&host.as_str());
+        !is_switch && host.parse::<i64>().is_err()
+    };
+    let is_shared = is_advertised(given)
+        && !given.has_word(&["client*", "port"])
+        && !given.value.contains(['$', '`', '{'])
+        && !subject.may_be_edited(given)
+        && all.iter().any(is_name)
+        && subject.review.members().ok()?.replicas > 1;
+
+    is_shared.then(|| {
+        let reason = format!("{} is the same for all members", given.name);
+        Statement::unknown(Fact::OneCluster, reason, "take it from the name of the pod")
+    })
+}
+
+/// Returns the doubt if a list of members names only one or two of the pods. They may be the ones that are missing.
+fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let is_list = |given: &&Given<'_>| {
+        given.has_word(&["join", "nodes", "routes", "seed*", "servers", "voters"])
+            || given.words.ends_with("cluster.address")
+    };
+    // The entries of one list can be keys with a number each.
+    let mut lists: BTreeMap<&str, (&Given<'_>, BTreeSet<String>)> = BTreeMap::new();
+    for given in subject.settings().filter(is_list) {
+        let name = given.words.trim_end_matches(|it: char| it.is_ascii_digit());
+        let (_, ordinals) = lists.entry(name).or_insert((given, BTreeSet::new()));
+        let all = addresses(subject, &given.value);
+        ordinals.extend(
+            all.iter()
+                .filter_map(|it| Some(it.ordinal(subject.set)?.to_owned())),
+        );
+    }
+
+    let replicas = subject.review.members().ok()?.replicas;
+    let enough = usize::try_from(replicas.min(3)).ok()?;
+    let (given, ordinals) = lists.values().find(|(_, ordinals)| {
+        let are_numbers = ordinals.iter().all(|it| it.parse::<u16>().is_ok());
+        are_numbers && (1..enough).contains(&ordinals.len())
+    })?;
+    let reason = format!(
+        "{} names only {} of {replicas} pods",
+        given.name,
+        ordinals.len()
+    );
+    Some(Statement::unknown(Fact::OneCluster, reason, "name each pod").at_place(&given.place))
+}

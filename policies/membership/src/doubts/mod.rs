@@ -1,0 +1,115 @@
+//! Doubts that need no entry of the catalogue: the parts of a pod contradict each other, or do something that Quorate does not understand.
+//!
+//! None of them is a finding, because an image, a script or an object outside the input can make up for each.
+
+mod addresses;
+mod commands;
+mod containers;
+mod ports;
+mod settings;
+mod start;
+mod variables;
+
+use policy::{Review, Statement};
+use workload::catalogue::System;
+use workload::launch::{Given, Launch, Traces};
+
+/// The most doubts of one kind about one container.
+const MOST_DOUBTS: usize = 12;
+
+/// The words in the names of settings for ports that neither members nor clients use.
+const AUXILIARY: [&str; 12] = [
+    "admin",
+    "console",
+    "debug",
+    "exporter",
+    "jmx*",
+    "ldap*",
+    "log*",
+    "management",
+    "metric*",
+    "prometheus",
+    "statsd",
+    "telemetry",
+];
+
+/// A container that runs a system of the catalogue.
+struct Subject<'s, 'a> {
+    review: &'s Review<'s>,
+    system: &'static System,
+    launch: &'s Launch<'a>,
+    /// All containers of the pod that run such a system.
+    servers: &'s [Launch<'a>],
+    traces: &'s Traces<'s, 'a>,
+    given: Vec<Given<'a>>,
+    /// The name of the workload.
+    set: &'s str,
+    /// The Service that gives its pods their names; empty if there is none.
+    service: &'s str,
+    /// Those of all workloads of the system.
+    members: i64,
+}
+
+/// Returns the doubts about one of the `servers` of a pod.
+pub(crate) fn about<'s, 'a>(
+    review: &'s Review<'s>,
+    launch: &'s Launch<'a>,
+    servers: &'s [Launch<'a>],
+    traces: &'s Traces<'s, 'a>,
+    members: i64,
+) -> Vec<Statement> {
+    let Some(system) = launch.system() else {
+        return Vec::new();
+    };
+    let text = |field| review.object.text_at(field).unwrap_or_default();
+    let subject = Subject {
+        review,
+        system,
+        launch,
+        servers,
+        traces,
+        given: launch.given(),
+        set: text("metadata.name"),
+        service: text("spec.serviceName"),
+        members,
+    };
+
+    let kinds = [
+        start::doubts(&subject),
+        addresses::doubts(&subject),
+        ports::doubts(&subject),
+        variables::doubts(&subject),
+        commands::doubts(&subject),
+        containers::doubts(&subject),
+        settings::doubts(&subject),
+    ];
+    let kinds = kinds.into_iter();
+    kinds
+        .flat_map(|doubts| doubts.into_iter().take(MOST_DOUBTS))
+        .collect()
+}
+
+impl<'a> Subject<'_, 'a> {
+    /// Returns whether it is one of several members that find each other by the names of their pods.
+    fn has_peers(&self) -> bool {
+        self.members > 1 && !self.service.is_empty()
+    }
+
+    /// Returns the settings that are meant for the server, and that the catalogue does not call harmless.
+    ///
+    /// The servers of a pod often mount each other's files, so the lists of all count.
+    fn settings(&self) -> impl Iterator<Item = &Given<'a>> {
+        self.given.iter().filter(|given| {
+            let own = self.system.reviewed();
+            let is_meant = !given.is_variable || own.is_none_or(|it| it.has_variable(&given.name));
+            let mut all = self.servers.iter().filter_map(|it| it.system()?.reviewed());
+            is_meant && !all.any(|it| it.is_harmless(&given.words, &given.value))
+        })
+    }
+
+    /// Returns whether a script or an init container can still edit the value.
+    fn may_be_edited(&self, given: &Given<'_>) -> bool {
+        let is_prepared = !self.launch.starts_at_once() || self.traces.with_preparing().count() > 1;
+        given.place.file.is_some() && is_prepared
+    }
+}

@@ -1,0 +1,142 @@
+//! Doubts about settings that the catalogue does not know, but whose names suggest that they decide a fact.
+//!
+//! It misses a harmful setting whose name has none of these words.
+
+use policy::{Disruption, Fact, Statement};
+use workload::glob;
+use workload::launch::{Given, is_in};
+
+use super::{AUXILIARY, Subject};
+
+/// The words that make a setting suspect, with the fact that it may decide and the words for that fact.
+#[rustfmt::skip]
+const SUSPECT: [(Fact, &str, &[&str]); 4] = [
+    (Fact::Running, "whether a member starts and takes writes", &[
+        "bootstrap*", "daemon*", "dynamic", "exit", "force*", "fork", "maintenance", "only", "pause*", "proxy", "quota*", "readonly",
+        "recover*", "rename", "repair", "reset", "restore*", "shutdown", "skip", "standalone", "unsafe", "upgrade",
+    ]),
+    (Fact::OneCluster, "whether the members form one cluster", &[
+        "cluster*", "discover*", "donor", "federation", "gossip", "join*", "member*", "network*", "peer*", "role*", "route*", "seed*",
+        "shard*", "sst", "transport", "wsrep",
+    ]),
+    (Fact::Tolerated, "how many members may be missing", &[
+        "ack", "acks", "allocation", "arbiter", "autopilot", "awareness", "concern", "controller*", "elect*", "failover", "fault",
+        "gateway", "heartbeat", "insync", "isr", "leader*", "learner", "leave", "majority", "master*", "observer*", "parity", "partition",
+        "primary", "priority", "quorum*", "raft", "repl", "replica*", "sentinel", "session", "slave*", "standby*", "tick*", "unique",
+        "vot*", "weight*", "init",
+    ]),
+    (Fact::Data, "whether it keeps all data", &[
+        "aof", "append*", "doublewrite", "durab*", "engine", "ephemeral", "flush*", "fsync*", "journal*", "nojournal", "persist*",
+        "save", "storage", "sync*", "truncat*", "volatile", "wal",
+    ]),
+];
+
+/// The words of settings for credentials, sizes and addresses. Other doubts compare the addresses.
+#[rustfmt::skip]
+const PLAIN: [&str; 36] = [
+    "addr*", "advertis*", "announce", "bind", "buffer*", "ca", "cache", "cert*", "cipher*", "compress*", "connections", "domain",
+    "fetch*", "host*", "jaas", "key*", "listen*", "mechanism*", "name", "namespace", "pass*", "port*", "sasl", "scram", "secret*",
+    "service", "socket", "ssl", "thread*", "tls", "token", "truststore", "url*", "user*", "verbos*", "workers",
+];
+
+/// The words of switches that are harmless while they are off.
+#[rustfmt::skip]
+const SWITCHES: [&str; 16] = [
+    "daemon*", "disable*", "force*", "fork", "ignore", "leave", "only", "readonly", "recover*", "repair", "reset", "restore*", "skip",
+    "standalone", "unsafe", "upgrade",
+];
+
+/// The words of folders without data.
+#[rustfmt::skip]
+const WITHOUT_DATA: [&str; 16] = [
+    "backup*", "base*", "ca", "cert*", "conf*", "dump*", "init*", "key*", "logs", "pid*", "plugin*", "repo", "secret*", "socket*",
+    "temp*", "tmp*",
+];
+
+pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
+    if subject.system.reviewed().is_none() {
+        return Vec::new();
+    }
+    let systems = subject.servers.iter().filter_map(|server| server.system());
+    let judged: Vec<String> = systems.flat_map(|it| it.judged_settings()).collect();
+    let is_judged = |given: &Given<'_>| {
+        let starts = given.words.match_indices('.').map(|(dot, _)| dot + 1);
+        let mut endings = [0].into_iter().chain(starts).map(|at| &given.words[at..]);
+        // A directive can have a name of two words.
+        let first = given.value.split(',').next().unwrap_or_default();
+        endings.any(|ending| judged.iter().any(|name| glob::matches(name, ending)))
+            || judged.contains(&format!("{}.{first}", given.words))
+    };
+
+    let unknown = subject.settings().filter(|given| !is_judged(given));
+    unknown
+        .filter_map(|given| {
+            let statement = if is_directory(given) {
+                directory(subject, given)
+            } else {
+                suspect(subject, given)
+            };
+            Some(statement?.at_place(&given.place))
+        })
+        .collect()
+}
+
+fn suspect(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let mut suspects = SUSPECT.iter();
+    let (fact, question, _) = suspects.find(|(fact, _, words)| {
+        let counts = subject.members > 1 || matches!(fact, Fact::Running | Fact::Data);
+        counts && given.has_word(words)
+    })?;
+
+    let is_off = ["0", "false", "no", "off"].contains(&given.value.to_lowercase().as_str());
+    // A log of a database can be data, so that word excuses only what is about its messages.
+    let is_auxiliary = given.has_word(&AUXILIARY) && *fact != Fact::Data;
+    if is_auxiliary || given.has_word(&PLAIN) || is_off && given.has_word(&SWITCHES) {
+        return None;
+    }
+
+    let name = &given.name;
+    let reason = format!("Quorate does not know this value of {name}, which may decide {question}");
+    let statement = Statement::unknown(
+        *fact,
+        reason,
+        format!("remove {name} if you do not need it"),
+    );
+    // The name does not say in which disruption the setting shows.
+    Some(statement.during(&[Disruption::Always]))
+}
+
+fn is_directory(given: &Given<'_>) -> bool {
+    given.has_word(&["*dir", "dirs", "director*", "path"]) && given.value.starts_with(['/', '.'])
+}
+
+/// Returns the doubt if a setting names a folder that is deleted with the pod.
+fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    if given.has_word(&WITHOUT_DATA) || given.value.starts_with('.') {
+        return None;
+    }
+
+    let mounts = subject
+        .launch
+        .container()
+        .node
+        .items_at("volumeMounts")
+        .ok()?;
+    let mounts = mounts.iter().filter_map(|mount| {
+        let path = mount.text_at("mountPath").ok()?.trim_end_matches('/');
+        is_in(&given.value, path).then_some((path, mount.text_at("name").ok()?))
+    });
+    let volumes = subject.review.pod_spec().ok()?.items_at("volumes").ok()?;
+    let is_temporary = mounts.max().is_none_or(|(_, name)| {
+        let mut volumes = volumes.iter();
+        volumes.any(|it| it.text_at("name") == Ok(name) && it.value_at("emptyDir").is_some())
+    });
+
+    is_temporary.then(|| {
+        let reason = format!(
+            "{} names a folder that is deleted with the pod, and Quorate does not know what it holds",
+            given.name
+        );
+        Statement::unknown(Fact::Data, reason, "name a folder in the claim")
+    })
+}

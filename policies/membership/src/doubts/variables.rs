@@ -1,0 +1,143 @@
+//! Doubts about references to variables: nothing replaces one, or it gives each member another value where all need the same.
+
+use policy::{Fact, Statement};
+use workload::launch::Given;
+
+use super::Subject;
+
+/// The endings of the names of settings that all members must share.
+const SHARED: [&str; 9] = [
+    "cluster.id",
+    "cluster.name",
+    "cluster.token",
+    "cookie",
+    "datacenter",
+    "repl.set",
+    "repl.set.name",
+    "replica.set.key",
+    "replica.set.name",
+];
+
+pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
+    let all = subject.settings().filter_map(|given| {
+        let statement = differs(subject, given).or_else(|| unexpanded(subject, given))?;
+        Some(statement.at_place(&given.place))
+    });
+    all.chain(declared_later(subject)).collect()
+}
+
+fn differs(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    if subject.members < 2 || !SHARED.iter().any(|ending| given.words.ends_with(ending)) {
+        return None;
+    }
+
+    let variables = subject.launch.container().env().ok()?;
+    let varying = variables.iter().filter(|variable| {
+        let field = variable
+            .node
+            .text_at("valueFrom.fieldRef.fieldPath")
+            .unwrap_or_default();
+        let is_shared = field.is_empty() || field == "metadata.namespace" || field.contains('[');
+        !is_shared
+            || subject
+                .launch
+                .of_pod(&format!("$({})", variable.name))
+                .is_some()
+    });
+    let mut names = varying
+        .map(|variable| variable.name)
+        .chain(["HOSTNAME", "hostname", "RANDOM"]);
+    let is_used = |name: &str| {
+        let references = [
+            format!("$({name})"),
+            format!("${{{name}}}"),
+            format!("${name}"),
+        ];
+        references.iter().any(|it| given.value.contains(it))
+    };
+
+    names.any(is_used).then(|| {
+        let reason = format!("{} differs between the pods", given.name);
+        Statement::unknown(Fact::OneCluster, reason, "give all members the same value")
+    })
+}
+
+/// Returns the doubt if a flag or a variable has `$NAME` in the form of a shell, but no shell reads it.
+fn unexpanded(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let is_read_by_shell = !given.is_variable && !subject.launch.starts_at_once();
+    let is_in_script = given
+        .place
+        .field
+        .string()
+        .ok()?
+        .is_some_and(|it| it.contains(&format!("{}=", given.name)));
+    if given.place.file.is_some() || is_read_by_shell || given.is_variable && is_in_script {
+        return None;
+    }
+    // A script can expand the value of a variable by `eval` or `envsubst`.
+    if given.is_variable && !subject.launch.starts_at_once() {
+        return None;
+    }
+
+    let names = subject.launch.declared_variables().map(|(name, _)| name);
+    let name = names.chain(["HOSTNAME"]).take(200).find(|name| {
+        let references = [format!("${{{name}"), format!("${name}")];
+        references.iter().any(|it| given.value.contains(it))
+    })?;
+    let reason = format!(
+        "{} refers to {name} as a shell does, but no shell reads it",
+        given.name
+    );
+    Some(Statement::unknown(
+        Fact::Running,
+        reason,
+        format!("write $({name})"),
+    ))
+}
+
+/// Returns the doubt if a variable or an argument has `$(NAME)`, and no earlier variable has that name. The kubelet then leaves the text.
+fn declared_later(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let container = subject.launch.container().node;
+    if container.value_at("envFrom").is_some() {
+        return None;
+    }
+
+    let mut known = std::collections::BTreeSet::new();
+    let mut fields = Vec::new();
+    let unknown = |text: &str, known: &std::collections::BTreeSet<&str>| {
+        let mut names = text
+            .split("$(")
+            .skip(1)
+            .filter_map(|rest| Some(rest.split_once(')')?.0));
+        let is_variable = |name: &str| name.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+        // The kubelet adds variables for each Service.
+        let name =
+            names.find(|it| is_variable(it) && !known.contains(it) && !it.contains("_SERVICE_"));
+        name.filter(|_| !text.contains("$$(")).map(str::to_owned)
+    };
+    for variable in container.items_at("env").ok()? {
+        let name = variable.text_at("name").ok()?;
+        if subject.settings().any(|given| given.name == name) {
+            fields.extend(unknown(variable.text_at("value").ok()?, &known).zip(Some(variable)));
+        }
+        known.insert(name);
+    }
+    for word in [
+        container.items_at("command").ok()?,
+        container.items_at("args").ok()?,
+    ]
+    .concat()
+    {
+        let text = word.string().ok()??;
+        fields.extend(
+            unknown(text, &known)
+                .filter(|_| text.starts_with('-'))
+                .zip(Some(word)),
+        );
+    }
+
+    let (name, field) = fields.first()?;
+    let reason = format!("a setting has $({name}), but no variable before it has this name");
+    let settle = format!("declare {name} at the beginning of env");
+    Some(Statement::unknown(Fact::Running, reason, settle).at(field.path()))
+}

@@ -1,0 +1,133 @@
+//! Doubts about probes that the catalogue does not know. None of them is a finding.
+
+use policy::{Disruption, Fact, Statement};
+use serde_json::Value;
+use workload::FieldError;
+use workload::catalogue::{Asks, Handler};
+
+use crate::container::ProbedContainer;
+use crate::probe::{Kind, Probe};
+use crate::view::View;
+
+/// The words for the one member that leads, and for the others.
+const LEADING: [&str; 4] = ["ismaster", "leader", "primary", "role:master"];
+const FOLLOWING: [&str; 6] = [
+    "follower",
+    "replica",
+    "secondary",
+    "slave",
+    "standby",
+    "/status/leader",
+];
+
+/// Paths that most servers answer.
+const USUAL_PATHS: [&str; 4] = ["", "/", "/metrics", "/version"];
+
+/// A member that reads its data at the start often needs longer than this.
+const SHORTEST_START_SECONDS: i64 = 20;
+
+/// Returns the doubts about the probes of all containers, if the pod runs a system of the catalogue.
+pub(crate) fn all(view: &View<'_>) -> Result<Vec<Statement>, FieldError> {
+    let mut doubts = Vec::new();
+    if view.containers.iter().all(|it| it.system.is_none()) {
+        return Ok(doubts);
+    }
+
+    for container in &view.containers {
+        for probe in &container.probes {
+            let Some(problem) = problem(view, container, probe)? else {
+                continue;
+            };
+            let name = container.container.name;
+            let reason = format!("the {} of container {name:?} {problem}", probe.kind.field());
+            let settle =
+                "use a probe that each running member passes, as the vendor's chart has it";
+            let statement = match probe.kind {
+                Kind::Readiness => Statement::unknown(Fact::Readiness, reason, settle),
+                _ => {
+                    Statement::unknown(Fact::Rejoins, reason, settle).during(&[Disruption::Always])
+                }
+            };
+            doubts.push(statement.at(probe.node.path()));
+        }
+    }
+    Ok(doubts)
+}
+
+fn problem(
+    view: &View<'_>,
+    container: &ProbedContainer<'_>,
+    probe: &Probe<'_>,
+) -> Result<Option<&'static str>, FieldError> {
+    let asks = container.fact(probe)?.map(|(fact, _)| fact.asks);
+    let (words, path) = (probe.words()?, probe.node.text_at("httpGet.path")?);
+    let text = [&words.join(" "), &probe.scripts.clone()?, path]
+        .concat()
+        .to_lowercase();
+    let has_any = |words: &[&str]| words.iter().any(|word| text.contains(word));
+    if has_any(&LEADING)
+        && !has_any(&FOLLOWING)
+        && asks != Some(Asks::Primary)
+        && view.has_peers()?
+    {
+        return Ok(Some("seems to pass only on the leader"));
+    }
+
+    let Some(system) = container.system else {
+        return Ok(None);
+    };
+    let mut facts = system.health().probes.iter();
+    let knows_paths = facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
+    let is_unknown_path = knows_paths && asks.is_none() && !path.is_empty();
+    let is_usual = USUAL_PATHS.contains(&path);
+
+    Ok(match probe.kind {
+        Kind::Readiness if is_for_other_port(view, container, probe)? => {
+            Some("does not ask the server itself")
+        }
+        Kind::Readiness if matches!(words.last(), Some(&("--version" | "--help" | "version"))) => {
+            Some("does not connect to the server")
+        }
+        Kind::Readiness if is_unknown_path && path != "/" => {
+            Some("requests a path that Quorate does not know")
+        }
+        Kind::Readiness => None,
+        _ if is_unknown_path && !is_usual => Some("requests a path that Quorate does not know"),
+        Kind::Liveness if container.probe(Kind::Startup).is_some() => None,
+        _ => {
+            let seconds = probe.seconds_to_fail()?;
+            let is_short = seconds.is_some_and(|seconds| seconds < SHORTEST_START_SECONDS);
+            is_short.then_some("leaves a new pod less than 20 seconds to start")
+        }
+    })
+}
+
+/// Returns whether a probe only opens a port for metrics, or asks one that only another container declares.
+fn is_for_other_port(
+    view: &View<'_>,
+    container: &ProbedContainer<'_>,
+    probe: &Probe<'_>,
+) -> Result<bool, FieldError> {
+    let socket = probe.node.value_at("tcpSocket.port");
+    let Some(asked) = socket.or(probe.node.value_at("httpGet.port")) else {
+        return Ok(false);
+    };
+    let name_in = |container: &ProbedContainer<'_>| -> Result<Option<String>, FieldError> {
+        let mut ports = container.container.ports()?.into_iter();
+        let port = ports.find(|port| match asked {
+            Value::String(name) => port.name == Some(name),
+            number => number.as_i64() == port.container_port.map(i64::from),
+        });
+        Ok(port.map(|port| port.name.unwrap_or_default().to_owned()))
+    };
+
+    if let Some(name) = name_in(container)? {
+        return Ok(socket.is_some() && ["jmx", "metrics"].iter().any(|it| name.contains(it)));
+    }
+    for other in view.containers.iter().filter(|it| it.system.is_none()) {
+        if name_in(other)?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
