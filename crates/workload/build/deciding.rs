@@ -98,6 +98,7 @@ fn sign(sign: &Sign) -> Code {
         Sign::Exec(command) => format!("Sign::Exec({})", globs(command)?),
         Sign::Image(image) => format!("Sign::Image({})", globs(image)?),
         Sign::ReadOnly(folders) => format!("Sign::ReadOnly(&{folders:?})"),
+        Sign::OpenFile(of) => format!("Sign::OpenFile({})", names(of)?),
         Sign::FewerThan(members) => format!("Sign::FewerThan({members})"),
     })
 }
@@ -239,9 +240,16 @@ fn memory(entry: &Memory) -> Code {
 }
 
 fn reviewed(entry: &Reviewed) -> Code {
-    let (variables, needs_fixed_heap) = (&entry.variables, entry.needs_fixed_heap);
+    let Reviewed {
+        variables,
+        slow_programs,
+        rewrites_configuration,
+        needs_fixed_heap,
+        ..
+    } = entry;
     let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, needs_fixed_heap: {needs_fixed_heap} }}"
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, slow_programs: &{slow_programs:?}, \
+         rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -446,6 +446,7 @@ pub(crate) enum Sign {
     Exec(Vec<String>),
     Image(Vec<String>),
     ReadOnly(Vec<String>),
+    OpenFile(Vec<String>),
     FewerThan(u32),
 }
 
@@ -458,6 +459,10 @@ pub(crate) struct Reviewed {
     pub(crate) settings: Vec<String>,
     #[serde(default)]
     pub(crate) commands: Vec<String>,
+    #[serde(default)]
+    pub(crate) slow_programs: Vec<String>,
+    #[serde(default)]
+    pub(crate) rewrites_configuration: bool,
     #[serde(default)]
     pub(crate) needs_fixed_heap: bool,
     pub(crate) sources: Vec<String>,

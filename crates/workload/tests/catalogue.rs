@@ -1241,6 +1241,7 @@ fn signs(when: &[schema::Sign], unless: &[schema::Sign]) -> String {
         schema::Sign::Exec(globs) => format!("the command or probe {}", codes(globs)),
         schema::Sign::Image(globs) => format!("the image {}", codes(globs)),
         schema::Sign::ReadOnly(folders) => format!("the read-only folder {}", codes(folders)),
+        schema::Sign::OpenFile(names) => format!("a file in {} that all can read", codes(names)),
         schema::Sign::FewerThan(members) => format!("fewer than {members} members"),
     };
     let parts = [("with", when), ("without", unless)].into_iter();

@@ -92,7 +92,15 @@ fn written<'s>(step: &'s Step<'_>) -> impl Iterator<Item = &'s str> {
         .any(|word| word.starts_with("-i") || word == "-Ei");
     let count = match program {
         _ if READING.contains(&program) || program == "sed" && !edits => 0,
-        _ if COPYING.contains(&program) => 1,
+        // The target can be a folder, so the source says what kind of file it gets.
+        _ if COPYING.contains(&program) => usize::from(
+            !step
+                .words
+                .iter()
+                .rev()
+                .nth(1)
+                .is_some_and(|source| source.contains('.') && is_leftover(source)),
+        ),
         _ => usize::MAX,
     };
     step.words

@@ -9,9 +9,11 @@ use crate::container::ProbedContainer;
 use crate::probe::{Kind, Probe};
 use crate::view::View;
 
-/// The words for the one member that leads, and for the others.
+/// The words for the one member that leads.
 const LEADING: [&str; 4] = ["ismaster", "leader", "primary", "role:master"];
-const FOLLOWING: [&str; 6] = [
+/// A probe with one of these words does not only ask for that role.
+const FOLLOWING: [&str; 7] = [
+    "ping",
     "follower",
     "replica",
     "secondary",
@@ -77,7 +79,14 @@ fn problem(
         return Ok(None);
     };
     let mut facts = system.health().probes.iter();
-    let knows_paths = facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
+    let slow = system.reviewed().map_or(&[][..], |it| it.slow_programs);
+    if has_any(slow) && probe.number("timeoutSeconds")? <= Some(1) {
+        return Ok(Some(
+            "has one second for a program that often needs longer to start",
+        ));
+    }
+    let knows_paths =
+        system.reviewed().is_some() && facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
     let is_unknown_path = knows_paths && asks.is_none() && !path.is_empty();
     let is_usual = USUAL_PATHS.contains(&path);
 

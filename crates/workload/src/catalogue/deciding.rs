@@ -31,6 +31,8 @@ pub enum Sign {
     Image(&'static [&'static str]),
     /// The root file system is read-only, and no volume is at or in one of these folders.
     ReadOnly(&'static [&'static str]),
+    /// A setting names a file of a Secret or a `ConfigMap` that every user can read.
+    OpenFile(&'static [Setting]),
     /// The system has fewer members.
     FewerThan(i64),
 }

@@ -64,7 +64,7 @@ impl<'a> Launch<'a> {
         let mut all = Vec::new();
         for call in self.start.servers() {
             if let Some(first) = call.words.first() {
-                let words = call.words.iter().map(|word| word.text.as_str());
+                let words = call.words.iter().flat_map(|it| it.text.split(' '));
                 add_arguments(&words.collect::<Vec<_>>(), &first.place, &mut all);
             }
         }
@@ -111,6 +111,14 @@ impl<'a> Launch<'a> {
                 && !path.contains('$')
                 && !all.any(|file| super::is_in(&file.path, path))
         })
+    }
+
+    /// Returns a file in the command of its server that comes from a `ConfigMap`, and so is read-only.
+    pub fn read_only_file(&self) -> Option<(&str, &Place<'a>)> {
+        let mut words = self.start.servers().flat_map(|call| &call.words);
+        let word =
+            words.find(|word| self.files().configuration().any(|it| it.path == word.text))?;
+        Some((&word.text, &word.place))
     }
 
     /// Returns whether the image has known places for configuration, and nothing leads it to the file with a value.
@@ -196,6 +204,12 @@ fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>
     for (position, word) in words.iter().enumerate().take(MOST_SETTINGS) {
         match word.split_once('=') {
             Some(("--setParameter" | "--override", inner)) => add_arguments(&[inner], place, all),
+            None if word.contains("://")
+                && position > 0
+                && !words[position - 1].starts_with('-') =>
+            {
+                all.push(Given::new("the command", word, place));
+            }
             Some((name, value)) if !name.starts_with("-X") && is_key(name) => {
                 all.push(Given::new(name.trim_start_matches("-D"), value, place));
             }

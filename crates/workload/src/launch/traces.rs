@@ -251,6 +251,10 @@ impl<'l, 'a> Traces<'l, 'a> {
             Sign::Exec(globs) => self.launch.exec(globs),
             Sign::Image(globs) => fits(globs, self.launch.container.image).then(|| self.absence()),
             Sign::ReadOnly(folders) => self.launch.read_only(folders),
+            Sign::OpenFile(names) => {
+                let trace = value(names, &|trace| self.launch.is_open_file(trace.first()))?;
+                Some(trace.seen("names a file that every user can read"))
+            }
             Sign::FewerThan(members) => (self.members < *members).then(|| self.absence()),
         }
     }
@@ -316,6 +320,18 @@ impl<'a> Launch<'a> {
                 place: Place { field, file: None },
                 is_certain: false,
             })
+        })
+    }
+
+    /// Returns whether Kubernetes writes the file with a mode that lets others read it. The default is 0644.
+    fn is_open_file(&self, path: &str) -> bool {
+        let mount = self.mounts.holding(path);
+        let volume = mount.and_then(|mount| self.pod.volume(mount.volume));
+        let source = volume.and_then(|it| it.get("secret").or(it.get("configMap")));
+        source.is_some_and(|source| {
+            let mode = source["items"][0]["mode"].as_i64();
+            let mode = mode.or(source["defaultMode"].as_i64());
+            mode.is_none_or(|mode| mode & 0o004 != 0)
         })
     }
 

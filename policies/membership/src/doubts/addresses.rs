@@ -29,7 +29,8 @@ pub(super) struct Address {
 /// Returns the hosts in a value. The name of the pod that reads it becomes `SET-_`.
 pub(super) fn addresses(subject: &Subject<'_, '_>, value: &str) -> Vec<Address> {
     let own = format!("{}-{OWN}", subject.set);
-    let mut value = value.replace("$(hostname)", &own);
+    // A range of pods, `{0...3}`, must stay in one label.
+    let mut value = value.replace("$(hostname)", &own).replace("...", "~");
     let names = subject.launch.declared_variables().map(|(name, _)| name);
     for name in names.chain(["HOSTNAME"]).take(200) {
         if subject.launch.of_pod(&format!("$({name})")) == Some(OfPod::Name) {
@@ -93,15 +94,41 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         return Vec::new();
     }
 
-    let mut doubts = Vec::from_iter(short_list(subject));
+    let mut doubts = Vec::from_iter(short_list(subject).or_else(|| no_service(subject)));
     for given in subject.settings().filter(|it| !it.has_word(&AUXILIARY)) {
         let all = addresses(subject, &given.value);
         let doubt = only_loopback(subject, given, &all)
             .or_else(|| same_for_all(subject, given, &all))
+            .or_else(|| other_range(subject, given, &all))
+            .or_else(|| strangers(subject, given, &all))
+            .or_else(|| unsealed_by_itself(subject, given, &all))
             .or_else(|| all.iter().find_map(|it| no_such_pod(subject, given, it)));
         doubts.extend(doubt.map(|it| it.during(&[Disruption::Always]).at_place(&given.place)));
     }
     doubts
+}
+
+/// Returns the doubt if the members use the names of their pods, and the input lacks the Service that gives them these names.
+fn no_service(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let service = subject.service;
+    let is_of_service = |it: &Address| {
+        it.ordinal(subject.set).is_some() && it.host.split('.').nth(1) == Some(service)
+    };
+    if subject.has("v1", "Service", service) {
+        return None;
+    }
+
+    let given = subject
+        .settings()
+        .find(|it| addresses(subject, &it.value).iter().any(is_of_service))?;
+    let reason = format!(
+        "the names in {} need the Service {service}, which is not in the input",
+        given.name
+    );
+    Some(
+        Statement::unknown(Fact::OneCluster, reason, "add the headless Service")
+            .at_place(&given.place),
+    )
 }
 
 /// Returns the doubt if a name looks like that of a member, but no pod has it.
@@ -115,21 +142,17 @@ fn no_such_pod(
     } = subject;
     let (set, ordinal) = address.pod()?;
     let labels: Vec<&str> = address.host.split('.').collect();
-    let exists = |api_version, kind, name| {
-        let object = review.namespace.get(api_version, kind, name);
-        object.is_ok_and(|it| it.is_some())
-    };
     let has_own_names =
         ["dnsConfig.searches", "hostAliases"].map(|field| review.pod_spec().ok()?.value_at(field));
     let is_written = |label: &str| !label.contains(['$', '{', '}']);
-    if exists("v1", "Service", labels[0]) || has_own_names.iter().any(Option::is_some) {
+    if subject.has("v1", "Service", labels[0]) || has_own_names.iter().any(Option::is_some) {
         return None;
     }
 
     let namespace = review.namespace.name();
     let problem = match labels[..] {
         [_, listed, ..] if set != subject.set => {
-            let is_lost = listed == *service && !exists("apps/v1", "StatefulSet", set);
+            let is_lost = listed == *service && !subject.has("apps/v1", "StatefulSet", set);
             is_lost.then(|| format!("there is no StatefulSet {set}"))
         }
         _ if set != subject.set => None,
@@ -177,6 +200,90 @@ fn no_such_pod(
     let reason = format!("{} has the name {host}, but {problem}", given.name);
     let settle = format!("name the pods as {}-N.{service}", subject.set);
     Some(Statement::unknown(Fact::OneCluster, reason, settle))
+}
+
+/// Returns the doubt if a range such as `{0...3}` is not that of the pods.
+fn other_range(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) -> Option<Statement> {
+    let pods = subject.review.members().ok()?;
+    let (first, last) = (pods.first_ordinal, pods.first_ordinal + pods.replicas - 1);
+    let ordinals = all.iter().filter_map(|it| it.ordinal(subject.set));
+    let ranges: Vec<&str> = ordinals.filter(|it| it.contains('~')).collect();
+    // Several pools of one StatefulSet have a range each.
+    let is_single = subject
+        .given
+        .iter()
+        .filter(|it| it.value.contains("..."))
+        .count()
+        == 1;
+    let [range] = ranges[..] else { return None };
+
+    (is_single && range != format!("{{{first}~{last}}}")).then(|| {
+        let reason = format!(
+            "{} names the pods {}",
+            given.name,
+            range.replace('~', "...")
+        );
+        Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            format!("name the pods {{{first}...{last}}}"),
+        )
+    })
+}
+
+/// Returns the doubt if a list of members names only pods and Services of the cluster that the input does not have.
+fn strangers(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) -> Option<Statement> {
+    let is_stranger = |address: &Address| {
+        let labels: Vec<&str> = address.host.split('.').collect();
+        let is_inside = labels.len() <= 2 || labels.contains(&"svc");
+        let is_name = labels[0].starts_with(|it: char| it.is_ascii_lowercase())
+            && !address.host.contains(['$', '{', '_']);
+        let is_known = match address.pod() {
+            Some((set, _)) => subject.has("apps/v1", "StatefulSet", set),
+            None => ["localhost", "true", "false"].contains(&labels[0]),
+        };
+        is_inside && is_name && !is_known && !subject.has("v1", "Service", labels[0])
+    };
+
+    let is_lost = is_list(subject, given)
+        && !given.has_word(&["auto", "providers", "tls"])
+        && all.iter().all(is_stranger);
+    (is_lost).then(|| {
+        let reason = format!(
+            "{} names {}, which is not in the input",
+            given.name, all[0].host
+        );
+        Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            "name the pods of the members, or their Service",
+        )
+    })
+}
+
+/// Returns the doubt if a server needs its own system for the key to its data.
+fn unsealed_by_itself(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_own = |address: &Address| {
+        let mut labels = address.host.split('.').take(2);
+        address.is_certain && labels.any(|label| label == subject.service || label == subject.set)
+    };
+    (given.has_word(&["seal"]) && all.iter().any(is_own)).then(|| {
+        let reason = format!(
+            "{} names the system itself, which cannot answer after a full stop",
+            given.name
+        );
+        Statement::unknown(Fact::Restarts, reason, "keep the key in another system")
+    })
+}
+
+fn is_list(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
+    let has_members = given.has_word(&["join", "nodes", "routes", "seed*", "servers", "voters"])
+        || given.words.ends_with("cluster.address");
+    has_members && subject.system.reviewed().is_some()
 }
 
 fn is_advertised(given: &Given<'_>) -> bool {
@@ -247,13 +354,9 @@ fn same_for_all(
 
 /// Returns the doubt if a list of members names only one or two of the pods. They may be the ones that are missing.
 fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
-    let is_list = |given: &&Given<'_>| {
-        given.has_word(&["join", "nodes", "routes", "seed*", "servers", "voters"])
-            || given.words.ends_with("cluster.address")
-    };
     // The entries of one list can be keys with a number each.
     let mut lists: BTreeMap<&str, (&Given<'_>, BTreeSet<String>)> = BTreeMap::new();
-    for given in subject.settings().filter(is_list) {
+    for given in subject.settings().filter(|it| is_list(subject, it)) {
         let name = given.words.trim_end_matches(|it: char| it.is_ascii_digit());
         let (_, ordinals) = lists.entry(name).or_insert((given, BTreeSet::new()));
         let all = addresses(subject, &given.value);

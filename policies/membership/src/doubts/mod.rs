@@ -95,6 +95,12 @@ impl<'a> Subject<'_, 'a> {
         self.members > 1 && !self.service.is_empty()
     }
 
+    /// Returns whether the namespace has this object.
+    fn has(&self, api_version: &str, kind: &str, name: &str) -> bool {
+        let object = self.review.namespace.get(api_version, kind, name);
+        object.is_ok_and(|it| it.is_some())
+    }
+
     /// Returns the settings that are meant for the server, and that the catalogue does not call harmless.
     ///
     /// The servers of a pod often mount each other's files, so the lists of all count.
@@ -110,6 +116,8 @@ impl<'a> Subject<'_, 'a> {
     /// Returns whether a script or an init container can still edit the value.
     fn may_be_edited(&self, given: &Given<'_>) -> bool {
         let is_prepared = !self.launch.starts_at_once() || self.traces.with_preparing().count() > 1;
-        given.place.file.is_some() && is_prepared
+        let is_key =
+            given.place.file.is_some() && !given.is_variable && !given.name.starts_with('-');
+        is_key && is_prepared
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use policy::{Fact, Statement};
 use serde_json::Value;
+use workload::catalogue::topic;
 use workload::launch::Given;
 
 use super::addresses::addresses;
@@ -22,6 +23,9 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let doubts = [
         moved(subject, &declared, &opened),
         closed_to_members(subject, &declared, &opened),
+        closed_to_probe(subject, &declared, &opened),
+        unknown_listener(subject),
+        listed_for_clients(subject),
         other_scheme(subject),
     ];
     doubts.into_iter().flatten().collect()
@@ -106,6 +110,176 @@ fn closed_to_members(
     })
 }
 
+/// Returns the doubt if a probe connects to a port that nothing else names, or sends HTTP to one for members.
+fn closed_to_probe(
+    subject: &Subject<'_, '_>,
+    declared: &BTreeSet<i32>,
+    opened: &BTreeMap<i32, &Given<'_>>,
+) -> Option<Statement> {
+    let container = subject.launch.container();
+    let is_named = |port: i32| {
+        let mut others = subject
+            .traces
+            .others()
+            .iter()
+            .flat_map(|it| it.container().ports().unwrap_or_default());
+        declared.contains(&port)
+            || opened.contains_key(&port)
+            || others.any(|it| it.container_port == Some(port))
+            || subject
+                .traces
+                .text(|text| text.contains(&port.to_string()))
+                .is_some()
+    };
+    subject.system.reviewed().filter(|_| !declared.is_empty())?;
+
+    PROBES.into_iter().find_map(|field| {
+        let probe = container.node.get(field).ok()?;
+        let command = probe.strings_at("exec.command").ok()?.join(" ");
+        let marks = [
+            "localhost:",
+            "localhost ",
+            "127.0.0.1:",
+            "127.0.0.1 ",
+            " -p ",
+            "--port ",
+            "--port=",
+        ];
+        let in_command = marks.into_iter().filter_map(|mark| {
+            let rest = command.split_once(mark)?.1;
+            rest.split(|it: char| !it.is_ascii_digit())
+                .next()?
+                .parse()
+                .ok()
+        });
+        let in_fields = ["tcpSocket.port", "httpGet.port", "grpc.port"]
+            .map(|it| number(subject, probe.value_at(it)));
+        let for_members = in_fields[1].filter(|port| {
+            subject
+                .system
+                .peer_ports
+                .iter()
+                .any(|it| i32::from(*it) == *port)
+        });
+        let mut ports = in_fields.into_iter().flatten().chain(in_command);
+
+        let port = for_members.or_else(|| ports.find(|port| !is_named(*port)))?;
+        let reason = format!("the {field} uses port {port}, on which the server may not answer it");
+        Some(
+            Statement::unknown(
+                Fact::Running,
+                reason,
+                "use a port for clients or for monitoring",
+            )
+            .at(probe.path()),
+        )
+    })
+}
+
+/// Returns the number of the port of a probe, which can be the name of one.
+fn number(subject: &Subject<'_, '_>, port: Option<&Value>) -> Option<i32> {
+    match port? {
+        Value::String(name) => {
+            let ports = subject.launch.container().ports().ok()?;
+            ports
+                .iter()
+                .find(|it| it.name == Some(name))?
+                .container_port
+        }
+        number => i32::try_from(number.as_i64()?).ok(),
+    }
+}
+
+/// Returns the doubt if a setting refers to a listener by a name that the list of listeners does not have.
+fn unknown_listener(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let is_list = |it: &&Given<'_>| it.words.ends_with("listeners") && it.value.contains("://");
+    let lists: Vec<&Given<'_>> = subject.settings().filter(is_list).collect();
+    let is_reference = |it: &&Given<'_>| {
+        ["listener.name", "listener.names"]
+            .iter()
+            .any(|end| it.words.ends_with(end))
+    };
+    let has_map = |name: &str| {
+        let mut maps = subject
+            .settings()
+            .filter(|it| it.words.ends_with("protocol.map"));
+        maps.all(|map| {
+            map.value.contains('$')
+                || map
+                    .value
+                    .split(',')
+                    .any(|it| it.split(':').next() == Some(name))
+        })
+    };
+
+    let own = lists.iter().find(|it| !it.has_word(&["advertised"]))?;
+    let names = |list: &Given<'_>| -> Vec<String> {
+        list.value
+            .split(',')
+            .filter_map(|it| Some(it.split_once("://")?.0.to_owned()))
+            .collect()
+    };
+    // A server of one role lacks the listener of the other role.
+    let has_all_roles = subject
+        .settings()
+        .any(|it| it.has_word(&["roles"]) && it.value.contains(','));
+    let references = subject
+        .settings()
+        .filter(is_reference)
+        .filter(|_| has_all_roles);
+    let mut used = references.map(|it| (it.value.clone(), it)).chain(
+        lists
+            .iter()
+            .flat_map(|list| names(list).into_iter().map(move |name| (name, *list))),
+    );
+
+    let (name, given) = used.find(|(name, _)| {
+        !name.contains(['$', ',']) && (!names(own).contains(name) || !has_map(name))
+    })?;
+    let reason = format!(
+        "{} has the listener {name}, which the other settings for listeners lack",
+        given.name
+    );
+    Some(
+        Statement::unknown(Fact::Running, reason, "use the same names in all of them")
+            .at_place(&given.place),
+    )
+}
+
+/// Returns the doubt if the list of members has a port that the servers advertise to their clients.
+fn listed_for_clients(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let setting = subject.system.setting(topic::ADVERTISED_ADDRESSES)?;
+    let advertised = subject
+        .traces
+        .values(setting.names)
+        .into_iter()
+        .next()?
+        .found
+        .value;
+    let entries = advertised
+        .split(',')
+        .filter(|it| setting.except.is_none_or(|except| !it.starts_with(except)));
+    let for_clients: Vec<_> = entries
+        .flat_map(|it| addresses(subject, it))
+        .filter_map(|it| it.port)
+        .collect();
+
+    let list = subject
+        .traces
+        .values(subject.system.joining().lists)
+        .into_iter()
+        .next()?
+        .found;
+    let port = addresses(subject, &list.value)
+        .iter()
+        .find_map(|it| it.port.filter(|it| for_clients.contains(it)))?;
+    let reason = format!("{} has port {port}, which is for clients", list.name.name());
+    Some(
+        Statement::unknown(Fact::OneCluster, reason, "use the port for members")
+            .at_place(&list.place),
+    )
+}
+
 /// Returns the doubt if one port is used with and without TLS, or if only a probe speaks of TLS.
 fn other_scheme(subject: &Subject<'_, '_>) -> Option<Statement> {
     let mut uses = Vec::new();
@@ -119,18 +293,9 @@ fn other_scheme(subject: &Subject<'_, '_>) -> Option<Statement> {
     }
 
     let container = subject.launch.container();
-    let ports = container.ports().ok()?;
     for field in PROBES {
         let request = container.node.get(field).ok()?.get("httpGet").ok()?;
-        let port = match request.value_at("port") {
-            Some(Value::String(name)) => {
-                let mut ports = ports.iter();
-                ports
-                    .find(|it| it.name == Some(name))
-                    .and_then(|it| it.container_port)
-            }
-            number => number.and_then(|it| i32::try_from(it.as_i64()?).ok()),
-        };
+        let port = number(subject, request.value_at("port"));
         let is_secure = request.text_at("scheme") == Ok("HTTPS");
         if is_secure && !mentions_tls(subject) {
             let reason = format!("the {field} uses HTTPS, but no setting gives the server TLS");

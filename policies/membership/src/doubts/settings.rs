@@ -5,6 +5,7 @@
 use policy::{Disruption, Fact, Statement};
 use workload::glob;
 use workload::launch::{Given, is_in};
+use workload::quantity::Quantity;
 
 use super::{AUXILIARY, Subject};
 
@@ -13,11 +14,11 @@ use super::{AUXILIARY, Subject};
 const SUSPECT: [(Fact, &str, &[&str]); 4] = [
     (Fact::Running, "whether a member starts and takes writes", &[
         "bootstrap*", "daemon*", "dynamic", "exit", "force*", "fork", "maintenance", "only", "pause*", "proxy", "quota*", "readonly",
-        "recover*", "rename", "repair", "reset", "restore*", "shutdown", "skip", "standalone", "unsafe", "upgrade",
+        "recover*", "rename", "repair", "reset", "restore*", "shutdown", "skip", "standalone", "unsafe", "upgrade", "watermark",
     ]),
     (Fact::OneCluster, "whether the members form one cluster", &[
         "cluster*", "discover*", "donor", "federation", "gossip", "join*", "member*", "network*", "peer*", "role*", "route*", "seed*",
-        "shard*", "sst", "transport", "wsrep",
+        "shard*", "sst", "transport", "wsrep", "autoinc", "format", "oplog",
     ]),
     (Fact::Tolerated, "how many members may be missing", &[
         "ack", "acks", "allocation", "arbiter", "autopilot", "awareness", "concern", "controller*", "elect*", "failover", "fault",
@@ -69,6 +70,14 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     };
 
     let unknown = subject.settings().filter(|given| !is_judged(given));
+    let sizes = subject
+        .given
+        .iter()
+        .filter_map(|given| above_the_claim(subject, given));
+    let drives = subject
+        .given
+        .iter()
+        .filter_map(|given| drive(subject, given));
     unknown
         .filter_map(|given| {
             let statement = if is_directory(given) {
@@ -78,13 +87,53 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
             };
             Some(statement?.at_place(&given.place))
         })
+        .chain(sizes)
+        .chain(drives)
         .collect()
+}
+
+/// Returns the doubt if a setting counts on more gigabytes of the disk than any claim has.
+fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let value = given.value.to_lowercase();
+    let size: i64 = value
+        .trim_end_matches(['b', 'i'])
+        .strip_suffix('g')?
+        .parse()
+        .ok()?;
+    let claims = subject
+        .review
+        .object
+        .items_at("spec.volumeClaimTemplates")
+        .ok()?;
+    let sizes = claims.iter().filter_map(|claim| {
+        let size = claim.dig("spec.resources.requests.storage").ok()?;
+        Quantity::of(&size).ok()??.whole()
+    });
+
+    (given.has_word(&["disk", "file"]) && size > sizes.max()? / 1_000_000_000).then(|| {
+        let reason = format!("{} is more than the claim of a member has", given.name);
+        Statement::unknown(Fact::Running, reason, "lower it, or enlarge the claim")
+            .at_place(&given.place)
+    })
+}
+
+/// Returns the doubt if the command names a range of members with a path, and no claim is there.
+fn drive(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let (_, rest) = given.value.split_once("...")?;
+    let path = rest[rest.find('/')?..].split(['{', ',']).next()?;
+    (!rest.contains("/$") && !rest.contains("...") && is_temporary(subject, path)?).then(|| {
+        let reason = format!(
+            "{} names the folder {path}, which is deleted with the pod",
+            given.name
+        );
+        Statement::unknown(Fact::Data, reason, "name a folder in the claim").at_place(&given.place)
+    })
 }
 
 fn suspect(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     let mut suspects = SUSPECT.iter();
     let (fact, question, _) = suspects.find(|(fact, _, words)| {
-        let counts = subject.members > 1 || matches!(fact, Fact::Running | Fact::Data);
+        let counts = subject.has_peers() || matches!(fact, Fact::Running | Fact::Data);
         counts && given.has_word(words)
     })?;
 
@@ -116,6 +165,17 @@ fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> 
         return None;
     }
 
+    is_temporary(subject, &given.value)?.then(|| {
+        let reason = format!(
+            "{} names a folder that is deleted with the pod, and Quorate does not know what it holds",
+            given.name
+        );
+        Statement::unknown(Fact::Data, reason, "name a folder in the claim")
+    })
+}
+
+/// Returns whether a folder is in an `emptyDir`, or in no volume.
+fn is_temporary(subject: &Subject<'_, '_>, folder: &str) -> Option<bool> {
     let mounts = subject
         .launch
         .container()
@@ -124,19 +184,11 @@ fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> 
         .ok()?;
     let mounts = mounts.iter().filter_map(|mount| {
         let path = mount.text_at("mountPath").ok()?.trim_end_matches('/');
-        is_in(&given.value, path).then_some((path, mount.text_at("name").ok()?))
+        is_in(folder, path).then_some((path, mount.text_at("name").ok()?))
     });
     let volumes = subject.review.pod_spec().ok()?.items_at("volumes").ok()?;
-    let is_temporary = mounts.max().is_none_or(|(_, name)| {
+    Some(mounts.max().is_none_or(|(_, name)| {
         let mut volumes = volumes.iter();
         volumes.any(|it| it.text_at("name") == Ok(name) && it.value_at("emptyDir").is_some())
-    });
-
-    is_temporary.then(|| {
-        let reason = format!(
-            "{} names a folder that is deleted with the pod, and Quorate does not know what it holds",
-            given.name
-        );
-        Statement::unknown(Fact::Data, reason, "name a folder in the claim")
-    })
+    }))
 }

@@ -1,6 +1,6 @@
 //! Doubts about the start of a member: its identity, its heap and its files.
 
-use policy::{Fact, Review, Statement};
+use policy::{Disruption, Fact, Review, Statement};
 use serde_json::Value;
 use workload::catalogue::{System, topic};
 use workload::glob;
@@ -23,6 +23,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         quoted_variable(launch, traces),
         probe_on_unknown_port(launch, traces),
         missing_file(launch),
+        read_only_file(system, launch),
+        changing_version(system, launch),
         expects_more_members(subject),
     ];
     doubts.into_iter().flatten().collect()
@@ -32,6 +34,27 @@ fn missing_file(launch: &Launch<'_>) -> Option<Statement> {
     let (path, place) = launch.missing_file()?;
     let reason = format!("the command names {path}, which the ConfigMap there does not have");
     Some(Statement::unknown(Fact::Running, reason, "name a key of the ConfigMap").at_place(place))
+}
+
+fn read_only_file(system: &System, launch: &Launch<'_>) -> Option<Statement> {
+    system.reviewed().filter(|it| it.rewrites_configuration)?;
+    let (path, place) = launch.read_only_file()?;
+    let reason =
+        format!("the server must write to {path}, but the files of a ConfigMap are read-only");
+    Some(
+        Statement::unknown(Fact::Running, reason, "copy the file to a volume first")
+            .at_place(place),
+    )
+}
+
+fn changing_version(system: &System, launch: &Launch<'_>) -> Option<Statement> {
+    let container = launch.container();
+    let name = container.image.rsplit('/').next()?;
+    let is_latest = !name.contains([':', '@', '$']) || name.ends_with(":latest");
+    (is_latest && system.reviewed().is_some() && system.is_named_by(container.image)).then(|| {
+        let reason = "the image has no version, so a new pod can get one that refuses its data or the other members";
+        Statement::unknown(Fact::Rejoins, reason, "name a version").at(container.node.path().field("image"))
+    })
 }
 
 /// Returns the doubt if a setting counts more members than there are.
@@ -80,7 +103,7 @@ fn changing_name(
             let reason = format!(
                 "the identity or a directory of a member has {field}, which can change with each pod"
             );
-            Statement::unknown(Fact::Rejoins, reason, "use metadata.name").at(variable.node.path())
+            Statement::unknown(Fact::Rejoins, reason, "use metadata.name").during(&[Disruption::Always]).at(variable.node.path())
         })
     })
 }
@@ -124,14 +147,30 @@ fn ordinal_not_listed(
     launch: &Launch<'_>,
     traces: &Traces<'_, '_>,
 ) -> Option<Statement> {
-    let is_ordinal = |value: &str| {
-        launch.of_pod(value) == Some(OfPod::Ordinal)
+    // The number that a value such as `$((${HOSTNAME##*-} + 1))` adds to the ordinal.
+    let offset = |value: &str| {
+        if launch.of_pod(value) == Some(OfPod::Ordinal)
             || value.starts_with("${") && value.ends_with("##*-}")
+        {
+            return Some(0);
+        }
+        let (ordinal, added) = value
+            .strip_prefix("$((")?
+            .strip_suffix("))")?
+            .split_once('+')?;
+        ordinal
+            .contains("##*-")
+            .then_some(i32::from(added.trim().parse::<u8>().ok()?))
     };
     let identities = traces.values(system.setting(topic::IDENTITY)?.names);
-    let identity = identities
-        .first()
-        .filter(|_| identities.iter().all(|it| is_ordinal(&it.found.value)))?;
+    let identity = identities.first()?;
+    let added = offset(&identity.found.value)?;
+    if identities
+        .iter()
+        .any(|it| offset(&it.found.value) != Some(added))
+    {
+        return None;
+    }
 
     let lists = traces.values(system.joining().lists);
     let entries = lists.first()?.found.value.split([' ', ',', '\n']);
@@ -146,7 +185,8 @@ fn ordinal_not_listed(
         .object
         .int32_at("spec.ordinals.start")
         .ok()?
-        .unwrap_or(0);
+        .unwrap_or(0)
+        .saturating_add(added);
 
     (lowest != first).then(|| {
         let reason = format!(

@@ -64,6 +64,7 @@ fn differs(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
 
 /// Returns the doubt if a flag or a variable has `$NAME` in the form of a shell, but no shell reads it.
 fn unexpanded(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    subject.system.reviewed()?;
     let is_read_by_shell = !given.is_variable && !subject.launch.starts_at_once();
     let is_in_script = given
         .place

@@ -26,17 +26,35 @@ const USERS: [(&str, &str, &str); 6] = [
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     let templates = resources::claim_templates(workload);
-    if workload.created.is_some() || templates.is_empty() {
+    if workload.created.is_some() {
         return Vec::new();
     }
 
+    let volumes = workload.pod.items_at("volumes").unwrap_or_default();
+    let names = volumes
+        .iter()
+        .filter_map(|it| it.text_at("persistentVolumeClaim.claimName").ok());
+    let named: Vec<_> = names
+        .filter_map(|name| around.find("v1", "PersistentVolumeClaim", workload.namespace, name))
+        .collect();
+
     let mut statements = workload.object.states(Fact::Running, || {
-        let mut all = Vec::from_iter(of_root(workload)?);
+        let has_claims = !templates.is_empty() || !named.is_empty();
+        let mut all = Vec::from_iter(of_root(workload)?.filter(|_| has_claims));
         for template in &templates {
             all.extend(unusable(workload, template)?);
         }
         Ok(all)
     });
+    // With several members, a named claim is for something else, or `persistent-data` reports it.
+    for claim in named
+        .iter()
+        .filter(|_| templates.is_empty() && workload.replicas == 1)
+    {
+        statements.extend(claim.states(Fact::Running, || {
+            unusable(workload, &claim.node.get("spec")?)
+        }));
+    }
     for (api_version, kind, volumes) in USERS {
         let users = around.list(api_version, kind, workload.namespace);
         statements.extend(
@@ -132,7 +150,11 @@ fn shared(workload: &Workload<'_>, user: &Object<'_>, volumes: &'static str) -> 
             .and_then(|rest| rest.strip_prefix('-'));
         ordinal.is_some_and(|ordinal| ordinal.parse::<u32>().is_ok())
     };
-    if is_of_member(user.name(), set) {
+    // In a running cluster, the pods of a workload have its claims, too.
+    if user.name() == set
+        || user.node.value_at("metadata.ownerReferences").is_some()
+        || is_of_member(user.name(), set)
+    {
         return None;
     }
 
@@ -146,7 +168,16 @@ fn shared(workload: &Workload<'_>, user: &Object<'_>, volumes: &'static str) -> 
         let mut names = templates
             .iter()
             .filter_map(|it| it.text_at("metadata.name").ok());
-        names.find(|name| is_of_member(claim, &format!("{name}-{set}")))?;
+        let is_named = |own: &Node<'_>| own.text_at("persistentVolumeClaim.claimName") == Ok(claim);
+        let is_own = names.any(|name| is_of_member(claim, &format!("{name}-{set}")))
+            || templates.is_empty()
+                && workload
+                    .pod
+                    .items_at("volumes")
+                    .ok()?
+                    .first()
+                    .is_some_and(is_named);
+        is_own.then_some(())?;
 
         let reason = format!(
             "{} also mounts the claim {claim}, and can change it or keep it on a node",

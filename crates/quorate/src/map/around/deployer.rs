@@ -31,6 +31,8 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     );
     let mut statements = of_object(&written, "all members stop at once");
 
+    statements.extend(of_application(around, workload));
+
     for volume in workload.pod.items_at("volumes").unwrap_or_default() {
         let name = volume
             .text_at("persistentVolumeClaim.claimName")
@@ -40,6 +42,34 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         }
     }
     statements
+}
+
+/// Returns the doubt if an Application replaces all objects of the namespace by force. It may deploy only others there.
+fn of_application(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let namespaces = around.applied.namespaces.keys();
+    let mut all = namespaces.flat_map(|it| around.list("argoproj.io/v1alpha1", "Application", it));
+    all.find_map(|application| {
+        let options = application.node.dig("spec.syncPolicy.syncOptions").ok()?;
+        let words = options.strings().ok()?;
+        let is_forced = words.contains(&"Force=true") && words.contains(&"Replace=true");
+        let namespace = application
+            .node
+            .text_at("spec.destination.namespace")
+            .ok()?;
+
+        (is_forced && ["", workload.namespace].contains(&namespace)).then(|| {
+            let reason = format!(
+                "{} deletes its objects at each sync, which can stop all members at once",
+                application.spoken()
+            );
+            let statement =
+                Statement::unknown(Fact::Updated, reason, "remove Force=true from syncOptions");
+            statement
+                .during(&[Disruption::Update])
+                .in_object(Some(application.identity.clone()))
+                .at(options.path())
+        })
+    })
 }
 
 fn of_object(object: &Object<'_>, effect: &str) -> Vec<Statement> {

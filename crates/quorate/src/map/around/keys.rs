@@ -1,21 +1,52 @@
-//! Keys that a pod needs, but that its `ConfigMap` lacks. The kubelet does not start such a pod.
+//! Keys that a pod needs, but that its `ConfigMap` or Secret lacks. The kubelet does not start such a pod.
 
 use policy::fact::{Fact, Statement};
 use workload::Node;
 
 use crate::map::around::objects::{Around, Workload};
 
+/// The fields by which a pod refers to an object of some kind.
+struct Source {
+    kind: &'static str,
+    of_variable: &'static str,
+    of_volume: &'static str,
+    /// The field of a volume with the name of the object.
+    name: &'static str,
+}
+
+const SOURCES: [Source; 2] = [
+    Source {
+        kind: "ConfigMap",
+        of_variable: "valueFrom.configMapKeyRef",
+        of_volume: "configMap",
+        name: "name",
+    },
+    Source {
+        kind: "Secret",
+        of_variable: "valueFrom.secretKeyRef",
+        of_volume: "secret",
+        name: "secretName",
+    },
+];
+
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    // Each is the reference to a `ConfigMap`, and the field with the key.
+    SOURCES
+        .iter()
+        .flat_map(|source| missing_in(source, around, workload))
+        .collect()
+}
+
+fn missing_in(source: &Source, around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
+    // Each is the reference to an object, and the field with the key.
     let mut needed: Vec<(Node<'_>, Node<'_>)> = Vec::new();
     for container in &workload.containers {
         for variable in container.node.items_at("env").unwrap_or_default() {
-            let reference = variable.dig("valueFrom.configMapKeyRef").ok();
+            let reference = variable.dig(source.of_variable).ok();
             needed.extend(reference.map(|reference| (reference, reference)));
         }
     }
     for volume in workload.pod.items_at("volumes").unwrap_or_default() {
-        if let Ok(reference) = volume.get("configMap") {
+        if let Ok(reference) = volume.get(source.of_volume) {
             let items = reference.items_at("items").unwrap_or_default();
             needed.extend(items.into_iter().map(|item| (reference, item)));
         }
@@ -23,18 +54,24 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
 
     let missing = |(reference, item): &(Node<'_>, Node<'_>)| {
         let (name, key) = (
-            reference.string_at("name").ok()??,
+            reference
+                .string_at(source.name)
+                .ok()?
+                .or(reference.string_at("name").ok()?)?,
             item.string_at("key").ok()??,
         );
-        let map = around.find("v1", "ConfigMap", workload.namespace, name)?;
+        let map = around.find("v1", source.kind, workload.namespace, name)?;
         let has_key = |field| {
             map.node
                 .value_at(field)
                 .is_some_and(|data| data.get(key).is_some())
         };
+        let fields = ["data", "binaryData", "stringData"];
+        let is_filled_later =
+            source.kind == "Secret" && fields.into_iter().all(|it| map.node.value_at(it).is_none());
         if reference.boolean_at("optional") == Ok(Some(true))
-            || has_key("data")
-            || has_key("binaryData")
+            || fields.into_iter().any(has_key)
+            || is_filled_later
         {
             return None;
         }

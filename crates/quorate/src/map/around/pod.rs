@@ -72,29 +72,37 @@ fn never_pulled(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError
     Ok(None)
 }
 
-/// Returns the doubt about a limit that looks like a wrong unit, or that leaves no room for the heap or the cache of a server.
+/// Returns the doubt about an amount that looks like a wrong unit, or that leaves no room for the heap or the cache of a server.
 fn without_room(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
     let system = around.system.system.and_then(workload::catalogue::system);
+    let system = system.filter(|system| !system.heap().is_empty());
+    // Its helpers can have the same image.
+    let server = workload.containers.iter().find(|container| {
+        container.role == Role::Regular && system.is_some_and(|it| it.is_named_by(container.image))
+    });
+
     workload.containers.iter().find_map(|container| {
-        let has_heap = system.is_some_and(|it| {
-            !it.heap().is_empty()
-                && it.is_named_by(container.image)
-                && container.role == Role::Regular
-        });
-        let least = [
-            ("memory", if has_heap { 256 } else { 8 }),
-            ("ephemeral-storage", 8),
+        let has_heap = server.is_some_and(|server| server.name == container.name);
+        let bounds = [
+            (
+                "memory",
+                if has_heap { 256 } else { 8 } * MEBIBYTE,
+                MEBIBYTE << 20,
+            ),
+            ("ephemeral-storage", 8 * MEBIBYTE, MEBIBYTE << 24),
+            ("cpu", if has_heap { 50 } else { 0 }, 200 * ONE),
         ];
-        let (resource, least) = least.into_iter().find(|(resource, least)| {
-            let limit = resources::own(&container.node, "limits", resource);
-            limit.is_some_and(|limit| limit > 0 && limit < least * MEBIBYTE)
+        let (resource, ..) = bounds.into_iter().find(|(resource, least, most)| {
+            let amount = |list| resources::own(&container.node, list, resource);
+            amount("limits").is_some_and(|limit| limit > 0 && limit < *least)
+                || amount("requests") >= Some(*most)
         })?;
 
         let reason = format!(
-            "container {:?} may not start in less than {least}Mi of {resource}",
+            "container {:?} has so little or so much {resource} that it may not start",
             container.name
         );
-        let statement = Statement::unknown(Fact::Running, reason, "raise the limit");
+        let statement = Statement::unknown(Fact::Running, reason, "check the number and its unit");
         Some(statement.at(container.node.path().field("resources")))
     })
 }

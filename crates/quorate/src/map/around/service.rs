@@ -66,7 +66,9 @@ fn doubt(
         .iter()
         .filter(|other| selects_one(other, workload))
         .count();
-    if selects_one(service, workload)
+    // Without votes, one pod is the primary for good.
+    if around.system.votes == Some(true)
+        && selects_one(service, workload)
         && i64::try_from(single).is_ok_and(|it| it < workload.replicas)
     {
         return Ok(Some((
