@@ -514,6 +514,7 @@ pub(crate) struct Doubt {
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum About {
+    Running,
     OneCluster,
     Tolerated,
     Data,

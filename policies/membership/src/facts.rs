@@ -132,7 +132,7 @@ impl Server<'_, '_> {
     fn doubts(&self) {
         for doubt in self.system.doubts() {
             // Most are about the other members.
-            if self.members == 1 && doubt.about != About::Data {
+            if self.members == 1 && !matches!(doubt.about, About::Running | About::Data) {
                 continue;
             }
             let statement = self.traces.find(&doubt.signs).map(|seen| {
@@ -252,6 +252,7 @@ impl Server<'_, '_> {
 
 fn lowered(doubt: &Doubt, effect: Effect, reason: String) -> Statement {
     let fact = match doubt.about {
+        About::Running => Fact::Running,
         About::OneCluster => Fact::OneCluster,
         About::Tolerated => Fact::Tolerated,
         About::Data => Fact::Data,

@@ -3,7 +3,7 @@
 use policy::cluster::{PODS, STATEFUL_SETS};
 use policy::{Disruption, Fact, Finding, Review, RuleError, Statement};
 use workload::catalogue::System;
-use workload::launch::{Launch, Traces};
+use workload::launch::{Launch, Traces, is_in};
 use workload::{FieldError, Path};
 
 use crate::findings::data_beside_volume;
@@ -132,6 +132,7 @@ impl Server<'_, '_> {
                     .extend(directory.kept.assumes.map(str::to_owned));
                 self.say(statement);
                 self.deletions(path);
+                self.temporary_part(path);
             }
             Home::Partly => {
                 let reason = format!("only a part of {path}, which has its {what}, is in a volume");
@@ -295,6 +296,28 @@ impl Server<'_, '_> {
             )
         };
         Ok(statement.at(mount.node.path()))
+    }
+
+    /// States the doubt if an `emptyDir` is mounted inside a directory with data.
+    fn temporary_part(&self, path: &str) {
+        let node = self.launch.container().node;
+        let volumes = self.view.pod.items_at("spec.volumes").unwrap_or_default();
+        for mount in node.items_at("volumeMounts").unwrap_or_default() {
+            let inner = mount.text_at("mountPath").unwrap_or_default();
+            let is_empty_dir = volumes.iter().any(|it| {
+                it.text_at("name") == mount.text_at("name") && it.value_at("emptyDir").is_some()
+            });
+            if is_empty_dir
+                && inner != path
+                && is_in(inner, path)
+                && !writers::is_without_data(inner)
+            {
+                let reason = format!("{inner} is a part of {path}, but is deleted with the pod");
+                self.say(
+                    Statement::unknown(Fact::Data, reason, "remove the mount").at(mount.path()),
+                );
+            }
+        }
     }
 
     fn deletions(&self, path: &str) {

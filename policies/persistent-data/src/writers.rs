@@ -112,7 +112,7 @@ fn written<'s>(step: &'s Step<'_>) -> impl Iterator<Item = &'s str> {
 }
 
 /// Returns whether a path is one of configuration, or the file with the identity of a member.
-fn is_without_data(path: &str) -> bool {
+pub(crate) fn is_without_data(path: &str) -> bool {
     is_leftover(path)
         || path.ends_with("id")
         || path.split('/').any(|part| part.starts_with("conf"))

@@ -22,6 +22,9 @@ const FOLLOWING: [&str; 7] = [
     "/status/leader",
 ];
 
+/// Parts of the names of ports that open before a server takes requests.
+const NOT_FOR_CLIENTS: [&str; 5] = ["election", "epmd", "jmx", "metrics", "peer"];
+
 /// Paths that most servers answer.
 const USUAL_PATHS: [&str; 4] = ["", "/", "/metrics", "/version"];
 
@@ -100,6 +103,9 @@ fn problem(
         Kind::Readiness if is_unknown_path && path != "/" => {
             Some("requests a path that Quorate does not know")
         }
+        Kind::Readiness if path.contains("live") && knows_paths && view.has_peers()? => {
+            Some("passes before the member has joined")
+        }
         Kind::Readiness => None,
         _ if is_unknown_path && !is_usual => Some("requests a path that Quorate does not know"),
         Kind::Liveness if container.probe(Kind::Startup).is_some() => None,
@@ -111,7 +117,7 @@ fn problem(
     })
 }
 
-/// Returns whether a probe only opens a port for metrics, or asks one that only another container declares.
+/// Returns whether a probe only opens a port that is not for clients, or asks one that only another container declares.
 fn is_for_other_port(
     view: &View<'_>,
     container: &ProbedContainer<'_>,
@@ -131,7 +137,15 @@ fn is_for_other_port(
     };
 
     if let Some(name) = name_in(container)? {
-        return Ok(socket.is_some() && ["jmx", "metrics"].iter().any(|it| name.contains(it)));
+        // A server without a port for clients has no better one.
+        let has_client_port = container.container.ports()?.iter().any(|port| {
+            !NOT_FOR_CLIENTS
+                .iter()
+                .any(|it| port.name.unwrap_or_default().contains(it))
+        });
+        return Ok(socket.is_some()
+            && has_client_port
+            && NOT_FOR_CLIENTS.iter().any(|it| name.contains(it)));
     }
     for other in view.containers.iter().filter(|it| it.system.is_none()) {
         if name_in(other)?.is_some() {

@@ -88,6 +88,8 @@ pub struct Doubt {
 /// The fact that a [`Doubt`] lowers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum About {
+    /// A member starts.
+    Running,
     /// The members form one system.
     OneCluster,
     /// Some members may be missing.

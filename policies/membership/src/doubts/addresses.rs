@@ -44,7 +44,7 @@ pub(super) fn addresses(subject: &Subject<'_, '_>, value: &str) -> Vec<Address> 
         }
     }
 
-    let items = value.split([',', ';']).take(100);
+    let items: Vec<&str> = value.split([',', ';']).take(100).collect();
     let address = |item: &str| {
         let item = item.rsplit('=').next().unwrap_or_default();
         let (scheme, rest) = item.split_once("://").unwrap_or(("", item));
@@ -65,7 +65,14 @@ pub(super) fn addresses(subject: &Subject<'_, '_>, value: &str) -> Vec<Address> 
             is_certain: port.is_some() || item.contains('@') || !scheme.is_empty(),
         }
     };
-    items.map(address).collect()
+    let mut all: Vec<Address> = items.iter().copied().map(address).collect();
+    // A directive has the port as a word of its own.
+    for (address, next) in all.iter_mut().zip(items.iter().skip(1)) {
+        address.port = address
+            .port
+            .or(next.parse().ok().filter(|port| *port > 1024));
+    }
+    all
 }
 
 impl Address {
@@ -297,8 +304,8 @@ fn only_loopback(
     given: &Given<'_>,
     all: &[Address],
 ) -> Option<Statement> {
-    let is_own =
-        given.has_word(&["address", "bind*", "listen*"]) || given.words.ends_with("network.host");
+    let is_own = given.has_word(&["address", "bind*", "http", "listen*"])
+        || given.words.ends_with("network.host");
     if !is_own
         && !is_advertised(given)
         && !given.has_word(&["join", "route*", "seed*", "servers", "voters"])
@@ -339,7 +346,9 @@ fn same_for_all(
         let is_switch = ["", "true", "false", "yes", "no"].contains(&host.as_str());
         !is_switch && host.parse::<i64>().is_err()
     };
-    let is_shared = is_advertised(given)
+    let is_bound_to_one = given.has_word(&["bind*", "listen*"])
+        && all.iter().any(|it| it.ordinal(subject.set).is_some());
+    let is_shared = (is_advertised(given) || is_bound_to_one)
         && !given.has_word(&["client*", "port"])
         && !given.value.contains(['$', '`', '{'])
         && !subject.may_be_edited(given)
@@ -359,7 +368,7 @@ fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
     for given in subject.settings().filter(|it| is_list(subject, it)) {
         let name = given.words.trim_end_matches(|it: char| it.is_ascii_digit());
         let (_, ordinals) = lists.entry(name).or_insert((given, BTreeSet::new()));
-        let all = addresses(subject, &given.value);
+        let all = addresses(subject, &assigned(subject, &given.value));
         ordinals.extend(
             all.iter()
                 .filter_map(|it| Some(it.ordinal(subject.set)?.to_owned())),
@@ -368,9 +377,14 @@ fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
 
     let replicas = subject.review.members().ok()?.replicas;
     let enough = usize::try_from(replicas.min(3)).ok()?;
-    let (given, ordinals) = lists.values().find(|(_, ordinals)| {
+    let (given, ordinals) = lists.values().find(|(given, ordinals)| {
         let are_numbers = ordinals.iter().all(|it| it.parse::<u16>().is_ok());
-        are_numbers && (1..enough).contains(&ordinals.len())
+        let is_empty_list = ordinals.is_empty()
+            && assigned(subject, &given.value)
+                .split(',')
+                .any(|it| it.ends_with("://"))
+            && given.value.starts_with('$');
+        are_numbers && (1..enough).contains(&ordinals.len()) || is_empty_list
     })?;
     let reason = format!(
         "{} names only {} of {replicas} pods",
@@ -378,4 +392,25 @@ fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
         ordinals.len()
     );
     Some(Statement::unknown(Fact::OneCluster, reason, "name each pod").at_place(&given.place))
+}
+
+/// Returns all values that a script assigns to the variable that is the whole of `value`, unless it adds to them in a loop. Otherwise `value`.
+fn assigned(subject: &Subject<'_, '_>, value: &str) -> String {
+    let name = value
+        .strip_prefix('$')
+        .unwrap_or("=")
+        .trim_matches(['{', '}']);
+    let words = subject.launch.words();
+    let values: Vec<&str> = words
+        .filter_map(|(word, _)| word.strip_prefix(name)?.strip_prefix('='))
+        .collect();
+    if values.is_empty()
+        || values
+            .iter()
+            .any(|it| it.contains(name) || it.contains("$("))
+    {
+        value.to_owned()
+    } else {
+        values.join(",")
+    }
 }

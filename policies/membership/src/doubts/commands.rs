@@ -132,8 +132,14 @@ fn hooks(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Vec<Statement> {
             continue;
         };
         let is_known = |step: &Step<'_>| {
-            is_harmless(subject, step)
-                || hook == Hook::PreStop && STOPPING.contains(&step.program())
+            // The functions of a script call each other by their arguments, and those of an image have such names.
+            let program = step.words.first().map_or("", String::as_str);
+            let is_function = program == "$1"
+                || program.contains('_')
+                    && !program.contains(['/', '.'])
+                    && step.place.file.is_some();
+            let stops = is_function || STOPPING.contains(&step.program());
+            is_harmless(subject, step) || hook == Hook::PreStop && stops
         };
         let script = field
             .strings_at("exec.command")

@@ -26,6 +26,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         closed_to_probe(subject, &declared, &opened),
         unknown_listener(subject),
         listed_for_clients(subject),
+        not_listed(subject),
         other_scheme(subject),
     ];
     doubts.into_iter().flatten().collect()
@@ -278,6 +279,31 @@ fn listed_for_clients(subject: &Subject<'_, '_>) -> Option<Statement> {
         Statement::unknown(Fact::OneCluster, reason, "use the port for members")
             .at_place(&list.place),
     )
+}
+
+/// Returns the doubt if a server tells its peers a port that the list of members does not have.
+fn not_listed(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let list = subject
+        .traces
+        .values(subject.system.joining().lists)
+        .into_iter()
+        .next()?
+        .found;
+    let mut told = subject
+        .settings()
+        .filter(|it| it.has_word(&["advertis*"]) && it.has_word(&["peer"]));
+    told.find_map(|given| {
+        let port = addresses(subject, &given.value).first()?.port?;
+        (!list.value.contains(&format!(":{port}")) && !list.value.contains('$')).then(|| {
+            let reason = format!(
+                "{} has port {port}, which {} does not have",
+                given.name,
+                list.name.name()
+            );
+            Statement::unknown(Fact::OneCluster, reason, "use the same port in both")
+                .at_place(&given.place)
+        })
+    })
 }
 
 /// Returns the doubt if one port is used with and without TLS, or if only a probe speaks of TLS.

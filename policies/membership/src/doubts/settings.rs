@@ -18,7 +18,7 @@ const SUSPECT: [(Fact, &str, &[&str]); 4] = [
     ]),
     (Fact::OneCluster, "whether the members form one cluster", &[
         "cluster*", "discover*", "donor", "federation", "gossip", "join*", "member*", "network*", "peer*", "role*", "route*", "seed*",
-        "shard*", "sst", "transport", "wsrep", "autoinc", "format", "oplog",
+        "shard*", "sst", "transport", "wsrep", "autoinc", "format", "oplog", "erasure",
     ]),
     (Fact::Tolerated, "how many members may be missing", &[
         "ack", "acks", "allocation", "arbiter", "autopilot", "awareness", "concern", "controller*", "elect*", "failover", "fault",
@@ -70,10 +70,9 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     };
 
     let unknown = subject.settings().filter(|given| !is_judged(given));
-    let sizes = subject
-        .given
-        .iter()
-        .filter_map(|given| above_the_claim(subject, given));
+    let sizes = subject.given.iter().filter_map(|given| {
+        above_the_claim(subject, given).or_else(|| above_the_memory(subject, given))
+    });
     let drives = subject
         .given
         .iter()
@@ -113,6 +112,25 @@ fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
     (given.has_word(&["disk", "file"]) && size > sizes.max()? / 1_000_000_000).then(|| {
         let reason = format!("{} is more than the claim of a member has", given.name);
         Statement::unknown(Fact::Running, reason, "lower it, or enlarge the claim")
+            .at_place(&given.place)
+    })
+}
+
+/// Returns the doubt if a buffer or a cache is as large as the memory limit.
+fn above_the_memory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let value = given.value.to_lowercase();
+    let value = value.trim_end_matches(['b', 'i']);
+    let mut units = [('g', 30), ('m', 20)].into_iter();
+    let (number, shift) =
+        units.find_map(|(unit, shift)| Some((value.strip_suffix(unit)?, shift)))?;
+    let size = i64::from(number.parse::<u32>().ok()?) << shift;
+    let limits = subject.launch.container().limits().ok()?;
+
+    let is_filled = given.has_word(&["buffer*", "cache", "mem", "memory", "pool"])
+        && !given.has_word(&["effective", "disk"]);
+    (is_filled && size >= limits.get("memory")?.whole()?).then(|| {
+        let reason = format!("{} leaves no room in the memory limit", given.name);
+        Statement::unknown(Fact::Running, reason, "lower it, or raise the limit")
             .at_place(&given.place)
     })
 }

@@ -3,8 +3,8 @@
 use policy::{Disruption, Fact, Review, Statement};
 use serde_json::Value;
 use workload::catalogue::{System, topic};
-use workload::glob;
 use workload::launch::{FileKey, Launch, OfPod, Traces};
+use workload::{glob, health};
 
 use super::Subject;
 
@@ -23,11 +23,76 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         quoted_variable(launch, traces),
         probe_on_unknown_port(launch, traces),
         missing_file(launch),
+        name_as_number(subject),
+        waits_for_readiness(subject),
         read_only_file(system, launch),
         changing_version(system, launch),
         expects_more_members(subject),
     ];
     doubts.into_iter().flatten().collect()
+}
+
+/// Returns the doubt if the list numbers the members, and their identity is the name of the pod.
+fn name_as_number(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let Subject {
+        system,
+        launch,
+        traces,
+        ..
+    } = subject;
+    let identity = traces.proven(system.setting(topic::IDENTITY)?.names)?.found;
+    let list = traces
+        .values(system.joining().lists)
+        .into_iter()
+        .next()?
+        .found;
+    system
+        .member_in(list.value.split_once(['=', '@'])?.0)
+        .parse::<i32>()
+        .ok()?;
+
+    (launch.of_pod(&identity.value) == Some(OfPod::Name)).then(|| {
+        let reason = format!(
+            "{} is the name of the pod, but {} has numbers",
+            identity.name.name(),
+            list.name.name()
+        );
+        let settle = "take it from the label apps.kubernetes.io/pod-index";
+        Statement::unknown(Fact::Running, reason, settle).at_place(&identity.place)
+    })
+}
+
+/// Returns the doubt if a member starts, or gets its name, only after another is ready, and the port of its probe may open only with a majority.
+fn waits_for_readiness(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let Subject { review, system, .. } = subject;
+    let container = subject.launch.container();
+    let probe = container.node.get("readinessProbe").ok()?;
+    probe.value_at("tcpSocket")?;
+    if !subject.has_peers()
+        || system.joining().lists.is_empty()
+        || health::fact(system, container, &probe, "").ok()?.is_some()
+    {
+        return None;
+    }
+
+    let service = review
+        .namespace
+        .get("v1", "Service", subject.service)
+        .ok()?;
+    let (cause, settle) = if review.object.text_at("spec.podManagementPolicy") != Ok("Parallel") {
+        ("the next pod starts", "set podManagementPolicy to Parallel")
+    } else if service?["spec"]["publishNotReadyAddresses"] == true {
+        return None;
+    } else {
+        (
+            "a pod has a name",
+            "set publishNotReadyAddresses in the Service",
+        )
+    };
+    let reason = format!(
+        "{cause} only after the readinessProbe passes, and its port may open only with a majority"
+    );
+    Some(Statement::unknown(Fact::Restarts, reason, settle).at(probe.path()))
 }
 
 fn missing_file(launch: &Launch<'_>) -> Option<Statement> {
@@ -127,15 +192,22 @@ fn heap_above_maximum(system: &System, traces: &Traces<'_, '_>) -> Option<Statem
                     .find_map(|(unit, shift)| Some((size.strip_suffix(unit)?, shift)))?;
                 number.parse::<u64>().ok()?.checked_mul(1 << shift)
             };
-            let (first, most) = (size("-Xms")?, size("-Xmx")?);
-            let reason = if first > most {
+            let most = size("-Xmx")?;
+            let first = size("-Xms").unwrap_or(most);
+            let reason = if most < 64 << 20 {
+                "-Xmx is below 64m, in which the server may not start"
+            } else if first > most {
                 "-Xms is above -Xmx, and Java does not start with these options"
             } else if first < most && system.reviewed()?.needs_fixed_heap {
                 "-Xms differs from -Xmx, and the server may refuse to start with that"
             } else {
                 return None;
             };
-            let statement = Statement::unknown(Fact::Running, reason, "give both the same size");
+            let statement = Statement::unknown(
+                Fact::Running,
+                reason,
+                "give -Xms and -Xmx the same, sufficient size",
+            );
             Some(statement.at_place(&trace.found.place))
         })
 }

@@ -20,7 +20,10 @@ const SHARED: [&str; 9] = [
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let all = subject.settings().filter_map(|given| {
-        let statement = differs(subject, given).or_else(|| unexpanded(subject, given))?;
+        let statement = differs(subject, given)
+            .or_else(|| unexpanded(subject, given))
+            .or_else(|| undeclared(subject, given))
+            .or_else(|| other_name(subject, given))?;
         Some(statement.at_place(&given.place))
     });
     all.chain(declared_later(subject)).collect()
@@ -60,6 +63,59 @@ fn differs(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
         let reason = format!("{} differs between the pods", given.name);
         Statement::unknown(Fact::OneCluster, reason, "give all members the same value")
     })
+}
+
+/// Returns the doubt if the value of a key is a variable that the container does not have.
+fn undeclared(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let name = given.value.strip_prefix('$')?.trim_matches(['{', '}']);
+    let is_variable =
+        name.chars().all(|it| it.is_ascii_uppercase() || it == '_') && name != "HOSTNAME";
+    let is_known = subject.launch.has_variable(|it| it == name)
+        || subject.given.iter().any(|it| it.name == name)
+        || subject
+            .launch
+            .container()
+            .node
+            .value_at("envFrom")
+            .is_some();
+    let is_key = given.place.file.is_some()
+        && subject.launch.starts_at_once()
+        && !subject.may_be_edited(given);
+
+    (is_key && is_variable && !is_known).then(|| {
+        let reason = format!(
+            "{} refers to {name}, which the container does not have",
+            given.name
+        );
+        Statement::unknown(Fact::Running, reason, format!("declare {name} in env"))
+    })
+}
+
+/// Returns the doubt if a directive such as `KEY monitor NAME …` declares a name, and another one with that key uses a different name.
+fn other_name(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let (declared, _) = given.value.strip_prefix("monitor,")?.split_once(',')?;
+    let others = subject.given.iter().filter(|it| it.name == given.name);
+    let used = others.filter_map(|it| match it.value.split(',').collect::<Vec<_>>()[..] {
+        [_, name, _] => Some(name),
+        _ => None,
+    });
+    let is_declared = |name: &str| {
+        subject
+            .given
+            .iter()
+            .any(|it| it.value.starts_with(&format!("monitor,{name},")))
+    };
+
+    let used = used.into_iter().find(|name| !is_declared(name))?;
+    let reason = format!(
+        "{} declares {declared}, but has settings for {used}",
+        given.name
+    );
+    Some(Statement::unknown(
+        Fact::Running,
+        reason,
+        "use the same name in all lines",
+    ))
 }
 
 /// Returns the doubt if a flag or a variable has `$NAME` in the form of a shell, but no shell reads it.

@@ -44,11 +44,11 @@ const TIMERS: [&str; 4] = [
 ];
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    let positions = around
-        .applied
-        .namespaces
-        .get(workload.namespace)
-        .into_iter()
+    // Without its definition, a custom resource that names no namespace counts as outside of all.
+    let outside = (workload.namespace == cluster::DEFAULT_NAMESPACE).then_some("");
+    let namespaces = [workload.namespace].into_iter().chain(outside);
+    let positions = namespaces
+        .filter_map(|name| around.applied.namespaces.get(name))
         .flatten();
     let objects = positions.map(|position| Object::at(around.applied, *position));
     let mut acting = objects.filter(|object| {

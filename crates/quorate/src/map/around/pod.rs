@@ -22,9 +22,12 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             gates(&workload.pod)?,
             without_room(around, workload),
             never_pulled(workload)?,
+            unknown_volume(workload)?,
+            finalizer(workload)?,
         ];
         if around.members() > 1 {
             all.push(names(workload)?);
+            all.push(affinity(&workload.pod)?);
             all.push(tolerations(&workload.pod)?);
             all.push(low_priority(around, workload)?);
         }
@@ -57,6 +60,56 @@ fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
         }
     }
     Ok(None)
+}
+
+fn unknown_volume(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    let mut names = std::collections::BTreeSet::new();
+    for volume in workload.pod.items_at("volumes")? {
+        names.insert(volume.text_at("name")?);
+    }
+    for claim in workload.object.node.items_at("spec.volumeClaimTemplates")? {
+        names.insert(claim.text_at("metadata.name")?);
+    }
+
+    for container in &workload.containers {
+        for mount in container.node.items_at("volumeMounts")? {
+            let name = mount.text_at("name")?;
+            if !names.contains(name) {
+                let reason = format!(
+                    "the pod has no volume {name}, so the API server refuses it unless a webhook adds one"
+                );
+                return Ok(Some(
+                    Statement::unknown(Fact::Running, reason, "correct the name").at(mount.path()),
+                ));
+            }
+        }
+    }
+    Ok(None)
+}
+
+fn finalizer(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    let all = workload
+        .object
+        .node
+        .items_at("spec.template.metadata.finalizers")?;
+    Ok(all.first().map(|finalizer| {
+        let reason = "a pod is replaced only after a controller has removed its finalizer";
+        Statement::unknown(
+            Fact::Rejoins,
+            reason,
+            "remove it, unless such a controller runs",
+        )
+        .at(finalizer.path())
+    }))
+}
+
+fn affinity(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    let terms =
+        pod.items_at("affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution")?;
+    Ok(terms.first().map(|term| {
+        let reason = "members run only beside other pods, whose places the manifests do not show";
+        Statement::unknown(Fact::Running, reason, "make the podAffinity preferred").at(term.path())
+    }))
 }
 
 fn never_pulled(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {

@@ -37,6 +37,8 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
                 in_one_zone(around, class, workload)?,
                 on_any_node(around, class)?,
                 on_own_node(around, class, workload)?,
+                bound_at_once(around, class)?,
+                delayed_writes(class)?,
             ];
             Ok(statements.into_iter().flatten())
         })
@@ -119,6 +121,46 @@ fn in_one_zone(
     Ok(Some(
         statement.at(class.node.path().field("allowedTopologies")),
     ))
+}
+
+/// Returns the doubt if volumes get their places before the scheduler has placed the pods.
+fn bound_at_once(around: &Around<'_>, class: &Object<'_>) -> Result<Option<Statement>, FieldError> {
+    let mode = class.node.get("volumeBindingMode")?;
+    let provisioner = class.node.text_at("provisioner")?;
+    let is_everywhere = REPLICATED.iter().any(|(name, _)| *name == provisioner);
+    if mode.string()? != Some("Immediate") || is_everywhere || around.members() < 2 {
+        return Ok(None);
+    }
+
+    let reason = format!(
+        "{} binds each volume before its pod is placed, so several can be in one place",
+        class.spoken()
+    );
+    let fact = if LOCAL.contains(&provisioner) {
+        Fact::Running
+    } else {
+        Fact::PerZone
+    };
+    let settle = "set volumeBindingMode to WaitForFirstConsumer";
+    Ok(Some(
+        Statement::unknown(fact, reason, settle).at(mode.path()),
+    ))
+}
+
+fn delayed_writes(class: &Object<'_>) -> Result<Option<Statement>, FieldError> {
+    let options = class.node.get("mountOptions")?;
+    let is_harmful = |option: &&str| ["nobarrier", "barrier=0", "ro"].contains(option);
+    Ok(options
+        .strings()?
+        .into_iter()
+        .find(is_harmful)
+        .map(|option| {
+            let reason = format!(
+                "{} mounts volumes with {option}, so writes may not reach the disk",
+                class.spoken()
+            );
+            Statement::unknown(Fact::Data, reason, "remove the option").at(options.path())
+        }))
 }
 
 /// Returns that the only copies of several volumes may be on one node, wherever their pods run.
