@@ -101,22 +101,29 @@ pub struct Run {
     pub seen: BTreeMap<Step, Seen>,
 }
 
+/// Returns the text of a bundle in `test-data` with these changes.
+///
+/// # Errors
+/// The bundle cannot be read, or a change does not fit it.
+pub fn changed(bundle: &str, changes: &[Change]) -> Result<String, String> {
+    let mut text = read(&format!("test-data/{bundle}"))?;
+    for Change { from, to } in changes {
+        let count = text.matches(from.as_str()).count();
+        if count != 1 {
+            return Err(format!("{bundle} has {from:?} {count} times"));
+        }
+        text = text.replace(from, to);
+    }
+    Ok(text)
+}
+
 impl Case {
     /// Returns the text of the bundle with the changes.
     ///
     /// # Errors
     /// The bundle cannot be read, or a change does not fit it.
     pub fn manifests(&self) -> Result<String, String> {
-        let mut text = read(&format!("test-data/{}", self.bundle))?;
-        for Change { from, to } in &self.changes {
-            let count = text.matches(from.as_str()).count();
-            if count != 1 {
-                let Self { name, bundle, .. } = self;
-                return Err(format!("{name}: {bundle} has {from:?} {count} times"));
-            }
-            text = text.replace(from, to);
-        }
-        Ok(text)
+        changed(&self.bundle, &self.changes).map_err(|problem| format!("{}: {problem}", self.name))
     }
 
     /// Returns all that the recorder gets to see of the manifests.

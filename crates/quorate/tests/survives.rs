@@ -1,4 +1,4 @@
-//! The cases of `test-data/survives`: the map gives the verdicts that the header of each case names.
+//! The cases of `test-data/survives` and `test-data/doubts`: the map gives the verdicts that the header of each case names.
 #![expect(
     clippy::unwrap_used,
     reason = "clippy takes helpers of tests for other code"
@@ -9,11 +9,25 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use corpus::systems::{Change, changed};
+use serde::Deserialize;
 use serde_json::Value;
 
-fn cases() -> Vec<PathBuf> {
+/// A case of `test-data/doubts`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Changed {
+    bundle: String,
+    #[serde(default)]
+    changes: Vec<Change>,
+    /// More objects.
+    #[serde(default)]
+    adds: String,
+}
+
+fn cases(folder: &str) -> Vec<PathBuf> {
     let wanted = std::env::var("QUORATE_CASE").unwrap_or_default();
-    let entries = fs::read_dir(corpus::root().join("test-data/survives")).unwrap();
+    let entries = fs::read_dir(corpus::root().join("test-data").join(folder)).unwrap();
     let mut cases: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
 
     cases.retain(|case| {
@@ -126,15 +140,43 @@ fn faults(case: &Path) -> Vec<String> {
     faults
 }
 
-#[test]
-fn each_case_has_the_verdicts_of_its_header() {
-    let cases = cases();
-    assert!(!cases.is_empty());
+fn assert_all_hold(cases: &[PathBuf]) {
+    let is_filtered = std::env::var_os("QUORATE_CASE").is_some();
+    assert!(!cases.is_empty() || is_filtered);
 
     let mut wrong = Vec::new();
-    for case in &cases {
+    for case in cases {
         let name = case.file_name().unwrap().to_string_lossy();
         wrong.extend(faults(case).iter().map(|fault| format!("{name}: {fault}")));
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn each_case_has_the_verdicts_of_its_header() {
+    assert_all_hold(&cases("survives"));
+}
+
+#[test]
+fn each_change_to_a_sound_bundle_has_the_verdicts_of_its_header() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |case: &PathBuf| {
+        let text = fs::read_to_string(case).unwrap();
+        let Changed {
+            bundle,
+            changes,
+            adds,
+        } = yaml_serde::from_str(&text).unwrap();
+        let header: Vec<&str> = text.lines().take_while(|it| it.starts_with('#')).collect();
+        let manifests = changed(&bundle, &changes).unwrap();
+
+        let file = folder.path().join(case.file_name().unwrap());
+        fs::write(
+            &file,
+            format!("{}\n\n{manifests}---\n{adds}", header.join("\n")),
+        )
+        .unwrap();
+        file
+    };
+    assert_all_hold(&cases("doubts").iter().map(write).collect::<Vec<_>>());
 }

@@ -17,6 +17,7 @@ const OTHER_DATA: &[&str] = &[
     "chart",
     "demo",
     "deployers",
+    "doubts",
     "ensembles",
     "fix",
     "openapi",

@@ -95,7 +95,10 @@ fn of_copies<'a>(entry: &Copies, values: &Values<'_, 'a>, members: i64) -> Optio
         .or(entry.copies.default);
     if let Some(copies) = copies.filter(|copies| *copies > members && entry.signs.when.is_empty()) {
         limit.is_certain = false;
-        limit.reason = format!("{names} asks for {copies} copies, but there are {members} members");
+        limit.reason = format!(
+            "{} needs {copies} copies by {names}, but there are {members} members",
+            entry.what
+        );
         return Some(limit);
     }
     let copies = copies.unwrap_or(members).min(members);

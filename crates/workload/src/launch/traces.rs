@@ -213,6 +213,10 @@ impl<'l, 'a> Traces<'l, 'a> {
                 let trace = value(names, &|trace| fits(globs, &trace.found.value))?;
                 let what = match excerpt(trace.first()) {
                     value if value.is_empty() => "is empty".to_owned(),
+                    // The beginning of a list or of a directive would say nothing.
+                    value if value.contains('=') || !fits(globs, &value) => {
+                        "is written this way".to_owned()
+                    }
                     value => format!("is {value}"),
                 };
                 Some(trace.seen(&what))

@@ -383,7 +383,7 @@ fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
             && assigned(subject, &given.value)
                 .split(',')
                 .any(|it| it.ends_with("://"))
-            && given.value.starts_with('$');
+            && given.value.contains('$');
         are_numbers && (1..enough).contains(&ordinals.len()) || is_empty_list
     })?;
     let reason = format!(
@@ -394,21 +394,26 @@ fn short_list(subject: &Subject<'_, '_>) -> Option<Statement> {
     Some(Statement::unknown(Fact::OneCluster, reason, "name each pod").at_place(&given.place))
 }
 
-/// Returns all values that a script assigns to the variable that is the whole of `value`, unless it adds to them in a loop. Otherwise `value`.
+/// Returns all lists that a script can choose for a value such as `$members` or `gcomm://$other`. Returns `value` if it computes them.
 fn assigned(subject: &Subject<'_, '_>, value: &str) -> String {
-    let name = value
-        .strip_prefix('$')
-        .unwrap_or("=")
-        .trim_matches(['{', '}']);
-    let words = subject.launch.words();
-    let values: Vec<&str> = words
-        .filter_map(|(word, _)| word.strip_prefix(name)?.strip_prefix('='))
-        .collect();
-    if values.is_empty()
-        || values
-            .iter()
-            .any(|it| it.contains(name) || it.contains("$("))
-    {
+    let assignments = subject
+        .launch
+        .words()
+        .filter(|(word, _)| !word.starts_with('-'));
+    let values = assignments.filter_map(|(word, _)| word.split_once('='));
+    let scheme = value
+        .split_once("://")
+        .map(|(scheme, _)| format!("{scheme}://"));
+    let values = values.filter(|(name, assigned)| match &scheme {
+        Some(scheme) => assigned.starts_with(scheme),
+        None => value.trim_matches(['$', '{', '}']) == *name,
+    });
+    let values: Vec<&str> = values.map(|(_, assigned)| assigned).collect();
+
+    let is_computed = |list: &&str| {
+        list.contains("-$") || list.contains("$(") || list.contains("//$") && !list.contains('.')
+    };
+    if !value.contains('$') || values.is_empty() || values.iter().any(is_computed) {
         value.to_owned()
     } else {
         values.join(",")

@@ -74,8 +74,9 @@ fn moved(
     let closed = served.find_map(|it| it.container_port.filter(|it| !opened.contains_key(it)))?;
 
     let name = &given.name;
-    let reason =
-        format!("{name} has port {port}, but the container declares {closed} and not {port}");
+    let reason = format!(
+        "the setting {name} opens port {port}, but the container declares others, such as {closed}"
+    );
     let settle = "use the same ports in the settings and in the container";
     Some(Statement::unknown(Fact::Running, reason, settle).at_place(&given.place))
 }

@@ -1,0 +1,7 @@
+# Servers refuse a route from a cluster with another name.
+# verdict: nats nodeFails,podReplaced,drain,update unknown
+# says: cluster.name differs between the pods
+bundle: ensembles/nats-sound.yaml
+changes:
+- from: "      name: nats\n      port"
+  to: "      name: $POD_NAME\n      port"

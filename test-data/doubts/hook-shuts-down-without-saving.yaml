@@ -1,0 +1,11 @@
+# The hook drops a database.
+# verdict: mongodb podReplaced,drain,update unknown
+# says: container "mongodb" runs `mongosh local --eval db.dropDatabase()`
+bundle: ensembles/mongodb-sound.yaml
+changes:
+- from: "        ports:\n"
+  to: |2
+            lifecycle:
+              postStart:
+                exec: { command: [sh, -c, "mongosh local --eval 'db.dropDatabase()'"] }
+            ports:

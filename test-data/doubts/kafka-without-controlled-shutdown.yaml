@@ -1,0 +1,9 @@
+# A broker stops without handing over its partitions.
+# verdict: kafka update unknown
+# says: Quorate does not know this value of KAFKA_CONTROLLED_SHUTDOWN_ENABLE
+bundle: ensembles/kafka-sound.yaml
+changes:
+- from: "        env:\n"
+  to: |2
+            env:
+            - { name: KAFKA_CONTROLLED_SHUTDOWN_ENABLE, value: "false" }

@@ -1,0 +1,7 @@
+# A member starts without its replica set.
+# verdict: mongodb nodeFails,podReplaced,drain,update unknown
+# says: Quorate does not know this value of recoverFromOplogAsStandalone
+bundle: ensembles/mongodb-sound.yaml
+changes:
+- from: "--bind_ip_all]"
+  to: "--bind_ip_all, --setParameter, recoverFromOplogAsStandalone=true]"

@@ -1,0 +1,7 @@
+# The streams can fill the volume.
+# verdict: nats nodeFails,podReplaced,drain,update unknown
+# says: jetstream.max_file_store is more than the claim of a member has
+bundle: ensembles/nats-sound.yaml
+changes:
+- from: "{ store_dir: /data }"
+  to: "{ store_dir: /data, max_file_store: 100GB }"

@@ -1,0 +1,11 @@
+# The list names the pods of a StatefulSet that was renamed.
+# verdict: vault nodeFails,podReplaced,drain,update unknown
+# says: storage.retry_join.leader_api_addr names bao-0.vault, which is not in the input
+bundle: ensembles/vault-sound.yaml
+changes:
+- from: "vault-0.vault"
+  to: "bao-0.vault"
+- from: "vault-1.vault"
+  to: "bao-1.vault"
+- from: "vault-2.vault"
+  to: "bao-2.vault"

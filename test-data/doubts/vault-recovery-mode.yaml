@@ -1,0 +1,7 @@
+# The server takes no requests.
+# verdict: vault nodeFails,podReplaced,drain,update unknown
+# says: Quorate does not know this value of -recovery
+bundle: ensembles/vault-sound.yaml
+changes:
+- from: "-config=/vault/config]"
+  to: "-config=/vault/config, -recovery]"

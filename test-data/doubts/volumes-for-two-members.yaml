@@ -1,0 +1,35 @@
+# The third claim finds no volume.
+# verdict: vault nodeFails unknown
+# says: the input has volumes for only 2 of 3 members
+bundle: ensembles/vault-sound.yaml
+changes:
+- from: "      accessModes: [ReadWriteOnce]\n"
+  to: |2
+          accessModes: [ReadWriteOnce]
+          storageClassName: local
+adds: |
+  apiVersion: v1
+  kind: PersistentVolume
+  metadata: { name: a }
+  spec:
+    storageClassName: local
+    accessModes: [ReadWriteOnce]
+    capacity: { storage: 10Gi }
+    local: { path: /mnt/a }
+    nodeAffinity:
+      required:
+        nodeSelectorTerms:
+        - matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-1] }]
+  ---
+  apiVersion: v1
+  kind: PersistentVolume
+  metadata: { name: b }
+  spec:
+    storageClassName: local
+    accessModes: [ReadWriteOnce]
+    capacity: { storage: 10Gi }
+    local: { path: /mnt/b }
+    nodeAffinity:
+      required:
+        nodeSelectorTerms:
+        - matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-2] }]
