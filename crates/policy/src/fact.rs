@@ -11,6 +11,7 @@
 
 use serde::{Deserialize, Serialize};
 use workload::Path;
+use workload::catalogue::About;
 
 use crate::finding::ObjectRef;
 use crate::rule::Disruption;
@@ -58,6 +59,19 @@ impl Fact {
             Self::Data => "data",
             Self::Rejoins => "rejoins",
             Self::Restarts => "restarts",
+        }
+    }
+}
+
+impl From<About> for Fact {
+    fn from(about: About) -> Self {
+        match about {
+            About::Running => Self::Running,
+            About::OneCluster => Self::OneCluster,
+            About::Tolerated => Self::Tolerated,
+            About::Data => Self::Data,
+            About::Rejoins => Self::Rejoins,
+            About::Restarts => Self::Restarts,
         }
     }
 }

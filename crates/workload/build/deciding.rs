@@ -99,6 +99,7 @@ fn sign(sign: &Sign) -> Code {
         Sign::Image(image) => format!("Sign::Image({})", globs(image)?),
         Sign::ReadOnly(folders) => format!("Sign::ReadOnly(&{folders:?})"),
         Sign::OpenFile(of) => format!("Sign::OpenFile({})", names(of)?),
+        Sign::All(all) => format!("Sign::All({})", list(all, self::sign)?),
         Sign::FewerThan(members) => format!("Sign::FewerThan({members})"),
     })
 }
@@ -242,6 +243,7 @@ fn memory(entry: &Memory) -> Code {
 fn reviewed(entry: &Reviewed) -> Code {
     let Reviewed {
         variables,
+        tools,
         slow_programs,
         rewrites_configuration,
         needs_fixed_heap,
@@ -249,7 +251,7 @@ fn reviewed(entry: &Reviewed) -> Code {
     } = entry;
     let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, slow_programs: &{slow_programs:?}, \
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -447,6 +447,7 @@ pub(crate) enum Sign {
     Image(Vec<String>),
     ReadOnly(Vec<String>),
     OpenFile(Vec<String>),
+    All(Vec<Sign>),
     FewerThan(u32),
 }
 
@@ -459,6 +460,8 @@ pub(crate) struct Reviewed {
     pub(crate) settings: Vec<String>,
     #[serde(default)]
     pub(crate) commands: Vec<String>,
+    #[serde(default)]
+    pub(crate) tools: Vec<String>,
     #[serde(default)]
     pub(crate) slow_programs: Vec<String>,
     #[serde(default)]

@@ -10,6 +10,7 @@ mod recognition;
 mod review;
 mod settings;
 mod storage;
+pub mod suspect;
 
 use serde::{Deserialize, Serialize};
 

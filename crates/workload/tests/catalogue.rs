@@ -1242,6 +1242,9 @@ fn signs(when: &[schema::Sign], unless: &[schema::Sign]) -> String {
         schema::Sign::Image(globs) => format!("the image {}", codes(globs)),
         schema::Sign::ReadOnly(folders) => format!("the read-only folder {}", codes(folders)),
         schema::Sign::OpenFile(names) => format!("a file in {} that all can read", codes(names)),
+        schema::Sign::All(all) => signs(all, &[])
+            .replacen("with ", "", 1)
+            .replace(", or ", " together with "),
         schema::Sign::FewerThan(members) => format!("fewer than {members} members"),
     };
     let parts = [("with", when), ("without", unless)].into_iter();

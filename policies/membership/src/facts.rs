@@ -251,14 +251,7 @@ impl Server<'_, '_> {
 }
 
 fn lowered(doubt: &Doubt, effect: Effect, reason: String) -> Statement {
-    let fact = match doubt.about {
-        About::Running => Fact::Running,
-        About::OneCluster => Fact::OneCluster,
-        About::Tolerated => Fact::Tolerated,
-        About::Data => Fact::Data,
-        About::Rejoins => Fact::Rejoins,
-        About::Restarts => Fact::Restarts,
-    };
+    let fact = doubt.about.into();
     match effect {
         Effect::Unknown => Statement::unknown(fact, reason, doubt.fix),
         Effect::AtRisk => Statement::at_risk(fact, reason, doubt.fix),

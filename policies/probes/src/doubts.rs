@@ -4,6 +4,7 @@ use policy::{Disruption, Fact, Statement};
 use serde_json::Value;
 use workload::FieldError;
 use workload::catalogue::{Asks, Handler};
+use workload::shell::{Command, Script};
 
 use crate::container::ProbedContainer;
 use crate::probe::{Kind, Probe};
@@ -24,6 +25,15 @@ const FOLLOWING: [&str; 7] = [
 
 /// Parts of the names of ports that open before a server takes requests.
 const NOT_FOR_CLIENTS: [&str; 5] = ["election", "epmd", "jmx", "metrics", "peer"];
+
+/// General clients, which small images lack.
+const TOOLS: [&str; 7] = ["curl", "jq", "nc", "netstat", "ss", "telnet", "wget"];
+
+/// Parts of the answers that each sound member gives. A pattern with alternatives counts, too.
+const USUAL_ANSWERS: [&str; 12] = [
+    "|", ".+", "alive", "healthy", "imok", "ok", "pong", "ready", "running", "synced", "true",
+    "version",
+];
 
 /// Paths that most servers answer.
 const USUAL_PATHS: [&str; 4] = ["", "/", "/metrics", "/version"];
@@ -88,6 +98,16 @@ fn problem(
             "has one second for a program that often needs longer to start",
         ));
     }
+    if let Some(review) = system.reviewed() {
+        let commands = Script::of_command(&words).commands;
+        let lacks = |program: &str| TOOLS.contains(&program) && !review.tools.contains(&program);
+        if commands.iter().any(|command| lacks(command.program())) {
+            return Ok(Some("runs a program that the image may not have"));
+        }
+        if asks != Some(Asks::Primary) && commands.iter().any(expects_unusual_answer) {
+            return Ok(Some("looks for an answer that not every member may give"));
+        }
+    }
     let knows_paths =
         system.reviewed().is_some() && facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
     let is_unknown_path = knows_paths && asks.is_none() && !path.is_empty();
@@ -115,6 +135,20 @@ fn problem(
             is_short.then_some("leaves a new pod less than 20 seconds to start")
         }
     })
+}
+
+fn expects_unusual_answer(command: &Command) -> bool {
+    let words = command
+        .call()
+        .iter()
+        .skip(1)
+        .map(|word| word.text.to_lowercase());
+    let patterns: Vec<String> = words.filter(|word| !word.starts_with('-')).collect();
+    let is_usual = |pattern: &String| {
+        USUAL_ANSWERS.iter().any(|it| pattern.contains(it))
+            || pattern.trim_matches([':', ' ']) == "mode"
+    };
+    command.program() == "grep" && patterns.len() == 1 && !patterns.iter().any(is_usual)
 }
 
 /// Returns whether a probe only opens a port that is not for clients, or asks one that only another container declares.

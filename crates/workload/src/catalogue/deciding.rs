@@ -33,6 +33,8 @@ pub enum Sign {
     ReadOnly(&'static [&'static str]),
     /// A setting names a file of a Secret or a `ConfigMap` that every user can read.
     OpenFile(&'static [Setting]),
+    /// The pod has all of these signs. Messages name the first.
+    All(&'static [Sign]),
     /// The system has fewer members.
     FewerThan(i64),
 }

@@ -2,9 +2,11 @@
 //!
 //! It misses the settings in Secrets, and those that a script writes into a file.
 
+use std::collections::BTreeSet;
+
 use super::start::Way;
 use super::{FileKey, Launch, Place};
-use crate::catalogue::dotted;
+use crate::catalogue::{dotted, suspect};
 use crate::configuration::entries::{directives, entries};
 use crate::shell::assignment;
 
@@ -53,14 +55,13 @@ impl<'a> Given<'a> {
 
     /// Returns whether a word of its name is one of these. A word with `*` at its end is a beginning.
     pub fn has_word(&self, wanted: &[&str]) -> bool {
-        let mut words = self.words.split('.');
-        words.any(|word| wanted.iter().any(|it| crate::glob::matches(it, word)))
+        suspect::has_word(&self.words, wanted)
     }
 }
 
 impl<'a> Launch<'a> {
-    /// Returns the flags of its server, its variables, and the keys of its files.
-    pub fn given(&self) -> Vec<Given<'a>> {
+    /// Returns the flags of its server, its variables, and the keys of its files. Those of `preparing` count too: charts copy them.
+    pub fn given(&self, preparing: &[&Self]) -> Vec<Given<'a>> {
         let mut all = Vec::new();
         for call in self.start.servers() {
             if let Some(first) = call.words.first() {
@@ -69,7 +70,10 @@ impl<'a> Launch<'a> {
             }
         }
         self.add_variables(&mut all);
-        self.add_keys(&mut all);
+        let mut seen = BTreeSet::new();
+        for launch in [self].iter().chain(preparing) {
+            self.add_keys(launch, &mut seen, &mut all);
+        }
         all.truncate(MOST_SETTINGS);
         all
     }
@@ -163,15 +167,30 @@ impl<'a> Launch<'a> {
         }
     }
 
-    fn add_keys(&self, all: &mut Vec<Given<'a>>) {
+    fn add_keys(&self, holder: &Self, seen: &mut BTreeSet<String>, all: &mut Vec<Given<'a>>) {
         let starting = self.starting();
-        for file in self.files().configuration() {
+        // A command can name one file, and also a folder with others.
+        let paths = holder
+            .words()
+            .filter_map(|(word, _)| word.rsplit('=').next());
+        let paths: BTreeSet<&str> = paths.map(|path| path.trim_end_matches('/')).collect();
+        let is_in_folder = |path: &str| {
+            path.rsplit_once('/')
+                .is_some_and(|(folder, _)| paths.contains(folder))
+        };
+        let files = holder.files().all.iter();
+
+        for file in files.filter(|file| file.is_meant || is_in_folder(&file.path)) {
             let (key, text) = (&file.content.key, &file.content.text);
             let mut foreign = starting
                 .foreign_files
                 .iter()
                 .chain(&["log4j*", "*definitions*"]);
             if !is_configuration(key) || foreign.any(|glob| crate::glob::matches(glob, key)) {
+                continue;
+            }
+
+            if !seen.insert(format!("{}/{key}", file.content.map)) {
                 continue;
             }
 

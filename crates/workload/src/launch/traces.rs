@@ -259,6 +259,15 @@ impl<'l, 'a> Traces<'l, 'a> {
                 let trace = value(names, &|trace| self.launch.is_open_file(trace.first()))?;
                 Some(trace.seen("names a file that every user can read"))
             }
+            Sign::All(signs) => {
+                let all = signs.iter().map(|sign| self.sign(sign, needs_proof));
+                let all: Vec<Seen<'a>> = all.collect::<Option<_>>()?;
+                let is_certain = all.iter().all(|seen| seen.is_certain);
+                Some(Seen {
+                    is_certain,
+                    ..all.into_iter().next()?
+                })
+            }
             Sign::FewerThan(members) => (self.members < *members).then(|| self.absence()),
         }
     }

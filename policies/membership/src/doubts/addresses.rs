@@ -106,6 +106,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         let all = addresses(subject, &given.value);
         let doubt = only_loopback(subject, given, &all)
             .or_else(|| same_for_all(subject, given, &all))
+            .or_else(|| listens_on_a_name(subject, given, &all))
+            .or_else(|| of_the_node(subject, given, &all))
             .or_else(|| other_range(subject, given, &all))
             .or_else(|| strangers(subject, given, &all))
             .or_else(|| unsealed_by_itself(subject, given, &all))
@@ -209,6 +211,59 @@ fn no_such_pod(
     Some(Statement::unknown(Fact::OneCluster, reason, settle))
 }
 
+/// Returns the doubt if a server is to listen on a URL with the name of a pod or of a Service. It may accept only an IP address.
+fn listens_on_a_name(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_name = |it: &Address| {
+        it.scheme.starts_with("http")
+            && (it.host.starts_with(subject.set) || it.host.contains(subject.service))
+    };
+    (given.has_word(&["listen"]) && all.iter().any(is_name)).then(|| {
+        let reason = format!(
+            "{} has a name, but a server may listen only on an IP address",
+            given.name
+        );
+        Statement::unknown(Fact::Running, reason, "listen on 0.0.0.0")
+    })
+}
+
+/// Returns the doubt if a server tells others only the address of its node, on which it has no port.
+fn of_the_node(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) -> Option<Statement> {
+    let container = subject.launch.container();
+    let is_on_node = subject.review.pod_spec().ok()?.boolean_at("hostNetwork") == Ok(Some(true))
+        || container
+            .ports()
+            .ok()?
+            .iter()
+            .any(|port| port.host_port.is_some());
+    if !is_advertised(given) || is_on_node {
+        return None;
+    }
+
+    let variables = container.env().ok()?;
+    let is_of_node = |address: &Address| {
+        variables.iter().any(|variable| {
+            let field = variable.node.text_at("valueFrom.fieldRef.fieldPath");
+            matches!(field, Ok("status.hostIP" | "spec.nodeName"))
+                && address.host.trim_matches(['$', '(', ')', '{', '}']) == variable.name
+        })
+    };
+    all.iter().all(is_of_node).then(|| {
+        let reason = format!(
+            "{} has the address of the node, on which the pod has no port",
+            given.name
+        );
+        Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            "use the address or the name of the pod",
+        )
+    })
+}
+
 /// Returns the doubt if a range such as `{0...3}` is not that of the pods.
 fn other_range(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) -> Option<Statement> {
     let pods = subject.review.members().ok()?;
@@ -294,7 +349,7 @@ fn is_list(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
 }
 
 fn is_advertised(given: &Given<'_>) -> bool {
-    let endings = ["node.address", "node.name", "cluster.addr"];
+    let endings = ["node.address", "node.name", "node.id", "cluster.addr"];
     given.has_word(&ADVERTISING) || endings.iter().any(|it| given.words.ends_with(it))
 }
 
@@ -351,7 +406,7 @@ fn same_for_all(
     let is_shared = (is_advertised(given) || is_bound_to_one)
         && !given.has_word(&["client*", "port"])
         && !given.value.contains(['$', '`', '{'])
-        && !subject.may_be_edited(given)
+        && !subject.is_placeholder(given)
         && all.iter().any(is_name)
         && subject.review.members().ok()?.replicas > 1;
 

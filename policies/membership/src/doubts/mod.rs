@@ -6,32 +6,18 @@ mod addresses;
 mod commands;
 mod containers;
 mod ports;
+mod security;
 mod settings;
 mod start;
 mod variables;
 
 use policy::{Review, Statement};
 use workload::catalogue::System;
+use workload::catalogue::suspect::AUXILIARY;
 use workload::launch::{Given, Launch, Traces};
 
 /// The most doubts of one kind about one container.
 const MOST_DOUBTS: usize = 12;
-
-/// The words in the names of settings for ports that neither members nor clients use.
-const AUXILIARY: [&str; 12] = [
-    "admin",
-    "console",
-    "debug",
-    "exporter",
-    "jmx*",
-    "ldap*",
-    "log*",
-    "management",
-    "metric*",
-    "prometheus",
-    "statsd",
-    "telemetry",
-];
 
 /// A container that runs a system of the catalogue.
 struct Subject<'s, 'a> {
@@ -68,7 +54,7 @@ pub(crate) fn about<'s, 'a>(
         launch,
         servers,
         traces,
-        given: launch.given(),
+        given: launch.given(&traces.with_preparing().skip(1).collect::<Vec<_>>()),
         set: text("metadata.name"),
         service: text("spec.serviceName"),
         members,
@@ -78,6 +64,7 @@ pub(crate) fn about<'s, 'a>(
         start::doubts(&subject),
         addresses::doubts(&subject),
         ports::doubts(&subject),
+        security::doubts(&subject),
         variables::doubts(&subject),
         commands::doubts(&subject),
         containers::doubts(&subject),
@@ -111,6 +98,20 @@ impl<'a> Subject<'_, 'a> {
             let mut all = self.servers.iter().filter_map(|it| it.system()?.reviewed());
             is_meant && !all.any(|it| it.is_harmless(&given.words, &given.value))
         })
+    }
+
+    /// Returns whether a command of the pod has a part of the value, as it does to replace a placeholder, or has its key.
+    fn is_placeholder(&self, given: &Given<'_>) -> bool {
+        let parts = given
+            .value
+            .split([',', ':', '/'])
+            .filter(|part| part.len() > 5);
+        let parts: Vec<&str> = parts.chain([given.name.as_str()]).take(16).collect();
+        let mut words = self.traces.with_preparing().flat_map(Launch::words);
+        let has_part = |word: &str| parts.iter().any(|part| word.contains(part));
+        self.may_be_edited(given)
+            && (given.value == given.value.to_uppercase() && given.value.contains('_')
+                || words.any(|(word, _)| has_part(word)))
     }
 
     /// Returns whether a script or an init container can still edit the value.

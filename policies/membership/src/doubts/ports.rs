@@ -27,6 +27,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         unknown_listener(subject),
         listed_for_clients(subject),
         not_listed(subject),
+        not_for_members(subject, &opened),
+        switched_off(subject),
         other_scheme(subject),
     ];
     doubts.into_iter().flatten().collect()
@@ -307,6 +309,80 @@ fn not_listed(subject: &Subject<'_, '_>) -> Option<Statement> {
     })
 }
 
+/// Returns the doubt if a list of members has a port that is neither a usual one for members, nor set as one.
+fn not_for_members(
+    subject: &Subject<'_, '_>,
+    opened: &BTreeMap<i32, &Given<'_>>,
+) -> Option<Statement> {
+    let usual = subject.system.peer_ports;
+    let is_for_members = |port: &i32| {
+        usual.iter().any(|it| i32::from(*it) == *port)
+            || opened.get(port).is_some_and(|it| {
+                it.has_word(&["cluster", "peer", "transport", "wsrep"])
+                    || usual.len() == 1 && it.words.ends_with("port.number")
+            })
+    };
+    let is_list = |it: &&Given<'_>| {
+        it.has_word(&["routes", "seed"])
+            || ["initial.cluster", "cluster.address"]
+                .iter()
+                .any(|end| it.words.ends_with(end))
+    };
+
+    subject.settings().filter(is_list).find_map(|given| {
+        let ports = addresses(subject, &given.value)
+            .into_iter()
+            .filter_map(|it| it.port);
+        let port = ports
+            .into_iter()
+            .find(|port| !usual.is_empty() && !is_for_members(port))?;
+        let reason = format!(
+            "{} has port {port}, which does not seem to be for members",
+            given.name
+        );
+        Some(
+            Statement::unknown(Fact::OneCluster, reason, "use the port for members")
+                .at_place(&given.place),
+        )
+    })
+}
+
+/// Returns the doubt if a setting closes a port that the container declares under that name, or the main one.
+fn switched_off(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let ports = subject.launch.container().ports().ok()?;
+    let has_tls_port = subject
+        .given
+        .iter()
+        .any(|it| it.has_word(&["tls", "ssl"]) && it.has_word(&["port", "listeners"]));
+    let given = subject.settings().find(|given| {
+        let is_off = ["0", "-1", "none"].contains(&given.value.as_str())
+            && given.has_word(&["port", "ports", "listeners"]);
+        let mut names = given
+            .words
+            .split('.')
+            .filter(|word| !["port", "ports", "listeners", "tcp"].contains(word));
+        is_off
+            && match (names.next(), names.next()) {
+                (None, _) => !has_tls_port,
+                (name, None) => ports.iter().any(|port| port.name == name),
+                _ => false,
+            }
+    })?;
+
+    let reason = format!(
+        "{} closes a port that clients or probes may need",
+        given.name
+    );
+    Some(
+        Statement::unknown(
+            Fact::Running,
+            reason,
+            "open the port, or remove it from the container",
+        )
+        .at_place(&given.place),
+    )
+}
+
 /// Returns the doubt if one port is used with and without TLS, or if only a probe speaks of TLS.
 fn other_scheme(subject: &Subject<'_, '_>) -> Option<Statement> {
     let mut uses = Vec::new();
@@ -343,7 +419,7 @@ fn other_scheme(subject: &Subject<'_, '_>) -> Option<Statement> {
     })
 }
 
-/// Returns whether anything in the pod speaks of TLS, other than to switch it off. A Secret can hold any setting.
+/// Returns whether anything in the pod speaks of TLS, other than to switch it off.
 fn mentions_tls(subject: &Subject<'_, '_>) -> bool {
     let words = ["cert*", "https", "ssl", "tls"];
     let by_setting = subject.given.iter().any(|given| {
@@ -351,14 +427,19 @@ fn mentions_tls(subject: &Subject<'_, '_>) -> bool {
         given.has_word(&words) && !is_off
             || given.value.contains("https://") && !given.words.ends_with("cluster.addr")
     });
-    let volumes = subject
-        .review
-        .pod_spec()
-        .and_then(|pod| pod.items_at("volumes"));
-    let is_secret = |volume: &workload::Node<'_>| {
-        ["secret", "projected", "csi"]
-            .into_iter()
-            .any(|kind| volume.value_at(kind).is_some())
+    let mounts = subject
+        .launch
+        .container()
+        .node
+        .items_at("volumeMounts")
+        .unwrap_or_default();
+    let has_certificates = |mount: &workload::Node<'_>| {
+        let text = ["name", "mountPath"]
+            .map(|field| mount.text_at(field).unwrap_or_default())
+            .concat();
+        ["cert", "ssl", "tls", "secret"]
+            .iter()
+            .any(|word| text.contains(word))
     };
-    by_setting || volumes.is_ok_and(|volumes| volumes.iter().any(is_secret))
+    by_setting || mounts.iter().any(has_certificates)
 }

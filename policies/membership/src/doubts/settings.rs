@@ -1,51 +1,11 @@
 //! Doubts about settings that the catalogue does not know, but whose names suggest that they decide a fact.
-//!
-//! It misses a harmful setting whose name has none of these words.
 
 use policy::{Disruption, Fact, Statement};
-use workload::glob;
+use workload::catalogue::suspect;
 use workload::launch::{Given, is_in};
 use workload::quantity::Quantity;
 
-use super::{AUXILIARY, Subject};
-
-/// The words that make a setting suspect, with the fact that it may decide and the words for that fact.
-#[rustfmt::skip]
-const SUSPECT: [(Fact, &str, &[&str]); 4] = [
-    (Fact::Running, "whether a member starts and takes writes", &[
-        "bootstrap*", "daemon*", "dynamic", "exit", "force*", "fork", "maintenance", "only", "pause*", "proxy", "quota*", "readonly",
-        "recover*", "rename", "repair", "reset", "restore*", "shutdown", "skip", "standalone", "unsafe", "upgrade", "watermark",
-    ]),
-    (Fact::OneCluster, "whether the members form one cluster", &[
-        "cluster*", "discover*", "donor", "federation", "gossip", "join*", "member*", "network*", "peer*", "role*", "route*", "seed*",
-        "shard*", "sst", "transport", "wsrep", "autoinc", "format", "oplog", "erasure",
-    ]),
-    (Fact::Tolerated, "how many members may be missing", &[
-        "ack", "acks", "allocation", "arbiter", "autopilot", "awareness", "concern", "controller*", "elect*", "failover", "fault",
-        "gateway", "heartbeat", "insync", "isr", "leader*", "learner", "leave", "majority", "master*", "observer*", "parity", "partition",
-        "primary", "priority", "quorum*", "raft", "repl", "replica*", "sentinel", "session", "slave*", "standby*", "tick*", "unique",
-        "vot*", "weight*", "init",
-    ]),
-    (Fact::Data, "whether it keeps all data", &[
-        "aof", "append*", "doublewrite", "durab*", "engine", "ephemeral", "flush*", "fsync*", "journal*", "nojournal", "persist*",
-        "save", "storage", "sync*", "truncat*", "volatile", "wal",
-    ]),
-];
-
-/// The words of settings for credentials, sizes and addresses. Other doubts compare the addresses.
-#[rustfmt::skip]
-const PLAIN: [&str; 36] = [
-    "addr*", "advertis*", "announce", "bind", "buffer*", "ca", "cache", "cert*", "cipher*", "compress*", "connections", "domain",
-    "fetch*", "host*", "jaas", "key*", "listen*", "mechanism*", "name", "namespace", "pass*", "port*", "sasl", "scram", "secret*",
-    "service", "socket", "ssl", "thread*", "tls", "token", "truststore", "url*", "user*", "verbos*", "workers",
-];
-
-/// The words of switches that are harmless while they are off.
-#[rustfmt::skip]
-const SWITCHES: [&str; 16] = [
-    "daemon*", "disable*", "force*", "fork", "ignore", "leave", "only", "readonly", "recover*", "repair", "reset", "restore*", "skip",
-    "standalone", "unsafe", "upgrade",
-];
+use super::Subject;
 
 /// The words of folders without data.
 #[rustfmt::skip]
@@ -60,14 +20,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     }
     let systems = subject.servers.iter().filter_map(|server| server.system());
     let judged: Vec<String> = systems.flat_map(|it| it.judged_settings()).collect();
-    let is_judged = |given: &Given<'_>| {
-        let starts = given.words.match_indices('.').map(|(dot, _)| dot + 1);
-        let mut endings = [0].into_iter().chain(starts).map(|at| &given.words[at..]);
-        // A directive can have a name of two words.
-        let first = given.value.split(',').next().unwrap_or_default();
-        endings.any(|ending| judged.iter().any(|name| glob::matches(name, ending)))
-            || judged.contains(&format!("{}.{first}", given.words))
-    };
+    let is_judged = |given: &Given<'_>| suspect::is_judged(&judged, &given.words, &given.value);
 
     let unknown = subject.settings().filter(|given| !is_judged(given));
     let sizes = subject.given.iter().filter_map(|given| {
@@ -82,7 +35,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
             let statement = if is_directory(given) {
                 directory(subject, given)
             } else {
-                suspect(subject, given)
+                unknown_value(subject, given)
             };
             Some(statement?.at_place(&given.place))
         })
@@ -118,17 +71,9 @@ fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
 
 /// Returns the doubt if a buffer or a cache is as large as the memory limit.
 fn above_the_memory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let value = given.value.to_lowercase();
-    let value = value.trim_end_matches(['b', 'i']);
-    let mut units = [('g', 30), ('m', 20)].into_iter();
-    let (number, shift) =
-        units.find_map(|(unit, shift)| Some((value.strip_suffix(unit)?, shift)))?;
-    let size = i64::from(number.parse::<u32>().ok()?) << shift;
+    let size = suspect::buffer_size(&given.words, &given.value)?;
     let limits = subject.launch.container().limits().ok()?;
-
-    let is_filled = given.has_word(&["buffer*", "cache", "mem", "memory", "pool"])
-        && !given.has_word(&["effective", "disk"]);
-    (is_filled && size >= limits.get("memory")?.whole()?).then(|| {
+    (size >= limits.get("memory")?.whole()?).then(|| {
         let reason = format!("{} leaves no room in the memory limit", given.name);
         Statement::unknown(Fact::Running, reason, "lower it, or raise the limit")
             .at_place(&given.place)
@@ -148,24 +93,12 @@ fn drive(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     })
 }
 
-fn suspect(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let mut suspects = SUSPECT.iter();
-    let (fact, question, _) = suspects.find(|(fact, _, words)| {
-        let counts = subject.has_peers() || matches!(fact, Fact::Running | Fact::Data);
-        counts && given.has_word(words)
-    })?;
-
-    let is_off = ["0", "false", "no", "off"].contains(&given.value.to_lowercase().as_str());
-    // A log of a database can be data, so that word excuses only what is about its messages.
-    let is_auxiliary = given.has_word(&AUXILIARY) && *fact != Fact::Data;
-    if is_auxiliary || given.has_word(&PLAIN) || is_off && given.has_word(&SWITCHES) {
-        return None;
-    }
-
+fn unknown_value(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let (about, question) = suspect::may_decide(&given.words, &given.value, subject.has_peers())?;
     let name = &given.name;
     let reason = format!("Quorate does not know this value of {name}, which may decide {question}");
     let statement = Statement::unknown(
-        *fact,
+        about.into(),
         reason,
         format!("remove {name} if you do not need it"),
     );

@@ -23,7 +23,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         let statement = differs(subject, given)
             .or_else(|| unexpanded(subject, given))
             .or_else(|| undeclared(subject, given))
-            .or_else(|| other_name(subject, given))?;
+            .or_else(|| other_name(subject, given))
+            .or_else(|| set_twice(subject, given))?;
         Some(statement.at_place(&given.place))
     });
     all.chain(declared_later(subject)).collect()
@@ -63,6 +64,25 @@ fn differs(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
         let reason = format!("{} differs between the pods", given.name);
         Statement::unknown(Fact::OneCluster, reason, "give all members the same value")
     })
+}
+
+/// Returns the doubt if a variable sets the same as a flag. Some servers refuse that, and others ignore one of them.
+fn set_twice(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    subject.system.reviewed().filter(|_| given.is_variable)?;
+    let (_, name) = given.words.split_once('.')?;
+    let flag = subject
+        .given
+        .iter()
+        .find(|it| it.name.starts_with("--") && it.words == name && it.value != given.value)?;
+    let reason = format!(
+        "{} and {} set the same to different values",
+        given.name, flag.name
+    );
+    Some(Statement::unknown(
+        Fact::Running,
+        reason,
+        "remove one of them",
+    ))
 }
 
 /// Returns the doubt if the value of a key is a variable that the container does not have.

@@ -170,7 +170,9 @@ impl<'a> Isolation<'a> {
         };
         let mut peers = self.around.workloads.iter().filter(is_peer);
         let statement = peers.find_map(|peer| self.between_members(peer));
-        let statement = statement.or_else(|| self.to_dns())?;
+        let statement = statement
+            .or_else(|| self.to_dns())
+            .or_else(|| self.beyond_the_namespace())?;
 
         let place = policy.node.get("spec").ok()?.path();
         Some(statement.in_object(Some(policy.identity.clone())).at(place))
@@ -212,6 +214,56 @@ impl<'a> Isolation<'a> {
         } else {
             &[]
         }))
+    }
+
+    /// Returns the doubt if the pods may need the API server, a key in the cloud or their operator, and no rule reaches that far.
+    fn beyond_the_namespace(&self) -> Option<Statement> {
+        let workload = self.workload;
+        let has_account = !matches!(
+            workload.pod.text_at("serviceAccountName"),
+            Ok("" | "default")
+        ) && workload.pod.boolean_at("automountServiceAccountToken")
+            != Ok(Some(false));
+        let is_operated = workload.created.is_some();
+        let (rules, peers, traffic) = match self.direction {
+            Direction::Egress if has_account || is_operated => {
+                ("spec.egress", "to", "egress to the API server or a cloud")
+            }
+            Direction::Ingress if is_operated => {
+                ("spec.ingress", "from", "ingress from the operator")
+            }
+            _ => return None,
+        };
+
+        let reaches = |rule: &Node<'_>| {
+            let ports = rule.items_at("ports").unwrap_or_default();
+            let is_for_names = |port: &Node<'_>| {
+                port.value_at("port")
+                    .and_then(Value::as_i64)
+                    .is_some_and(|it| DNS_PORTS.contains(&it))
+            };
+            let peers = rule.items_at(peers).unwrap_or_default();
+            let is_far = |peer: &Node<'_>| {
+                peer.value_at("ipBlock")
+                    .or(peer.value_at("namespaceSelector"))
+                    .is_some()
+            };
+            (peers.is_empty() || peers.iter().any(is_far))
+                && (ports.is_empty() || !ports.iter().all(is_for_names))
+        };
+        let mut all = self
+            .policies
+            .iter()
+            .flat_map(|it| it.node.items_at(rules).unwrap_or_default());
+        (!all.any(|rule| reaches(&rule))).then(|| {
+            let statement = self.denial(
+                traffic,
+                Answer::No,
+                false,
+                format!("allow {traffic}, if the members need it"),
+            );
+            statement.during(&[Disruption::Always])
+        })
     }
 
     fn to_dns(&self) -> Option<Statement> {

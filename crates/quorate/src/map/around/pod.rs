@@ -24,6 +24,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             never_pulled(workload)?,
             unknown_volume(workload)?,
             finalizer(workload)?,
+            misnamed(around, workload)?,
         ];
         if around.members() > 1 {
             all.push(names(workload)?);
@@ -82,6 +83,45 @@ fn unknown_volume(workload: &Workload<'_>) -> Result<Option<Statement>, FieldErr
                     Statement::unknown(Fact::Running, reason, "correct the name").at(mount.path()),
                 ));
             }
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the doubt if the input lacks the account or a claim of the pods, but has one with a similar name that they do not use.
+fn misnamed(around: &Around<'_>, workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    let mut references = vec![("ServiceAccount", workload.pod.get("serviceAccountName")?)];
+    for volume in workload.pod.items_at("volumes")? {
+        references.push((
+            "PersistentVolumeClaim",
+            volume.dig("persistentVolumeClaim.claimName")?,
+        ));
+    }
+    let is_used = |name: &str| {
+        references
+            .iter()
+            .any(|(_, field)| field.string() == Ok(Some(name)))
+    };
+
+    for (kind, field) in &references {
+        let Some(name) = field
+            .string()?
+            .filter(|name| !["", "default"].contains(name))
+        else {
+            continue;
+        };
+        let all = around.list("v1", kind, workload.namespace);
+        let is_similar =
+            |other: &str| !is_used(other) && (other.starts_with(name) || name.starts_with(other));
+        let similar = all.iter().find(|other| is_similar(other.name()));
+        if let Some(similar) = similar.filter(|_| all.iter().all(|other| other.name() != name)) {
+            let reason = format!(
+                "the pods need the {kind} {name}, but the input has only {}",
+                similar.name()
+            );
+            let statement =
+                Statement::unknown(Fact::Running, reason, "correct the name, or add the object");
+            return Ok(Some(statement.at(field.path())));
         }
     }
     Ok(None)
