@@ -1,7 +1,7 @@
 # The kubelet kills a container whose postStart hook fails.
-# verdict: etcd podReplaced,drain,update unknown
-# says: the postStart hook runs `sh -c exit 1`
-bundle: ensembles/etcd-sound.yaml
+# verdict: mongodb podReplaced,drain,update unknown
+# says: the postStart hook can fail
+bundle: ensembles/mongodb-sound.yaml
 changes:
 - from: "        ports:\n"
   to: |2

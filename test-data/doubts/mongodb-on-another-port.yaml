@@ -1,6 +1,6 @@
 # The probes connect to the default port.
 # verdict: mongodb nodeFails,podReplaced,drain,update unknown
-# says: --port has port 27018, but the container declares 27017 and not 27018
+# says: the setting --port opens port 27018, but the container declares others, such as 27017
 bundle: ensembles/mongodb-sound.yaml
 changes:
 - from: "--bind_ip_all]"

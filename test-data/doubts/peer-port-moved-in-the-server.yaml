@@ -1,6 +1,6 @@
 # The server listens on another port than its routes name.
 # verdict: nats nodeFails,podReplaced,drain,update unknown
-# says: cluster.port has port 6223, but the container declares 4222 and not 6223
+# says: the setting cluster.port opens port 6223, but the container declares others, such as 4222
 bundle: ensembles/nats-sound.yaml
 changes:
 - from: "port: 6222\n      routes"

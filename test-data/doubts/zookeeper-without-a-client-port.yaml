@@ -1,6 +1,6 @@
 # No server listens for clients.
 # verdict: zookeeper nodeFails,podReplaced,drain,update unknown
-# says: ZOO_SERVERS is server.1=zookeeper-0.zookeeper:2888:3888 server.2=zookeeper-1.zookeeper:2888:3888 server.3=zookeeper-2.zookeeper:2888:3888
+# says: ZOO_SERVERS is written this way
 bundle: ensembles/zookeeper-sound.yaml
 changes:
 - from: "3888;2181 server.2"
