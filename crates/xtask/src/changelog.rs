@@ -1,7 +1,7 @@
 //! Reads the date and the changes of a version from CHANGELOG.md.
 //!
 //! The heading of a section is `## 0.2.0 (2027-01-31)`. Until the release, it is
-//! `## 0.2.0 (not released yet; begun 2026-12-01)`. Each entry is an item that may begin with its kind: `- Fixed: ...`.
+//! `## 0.2.0 (not released yet; packages dated 2026-12-01)`. Each entry is an item that may begin with its kind: `- Fixed: ...`.
 
 use anyhow::{Context, Result, bail};
 use jiff::civil::Date;
@@ -18,12 +18,12 @@ const KINDS: [&str; 6] = [
 ];
 
 /// The text before the date, if the version is not released.
-const NOT_RELEASED: &str = "not released yet; begun ";
+const NOT_RELEASED: &str = "not released yet; packages dated ";
 
 /// The section of one version.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Section {
-    /// The day of the release, such as `2026-12-01`. Before the release, it is the day on which the section was begun.
+    /// The day of the release, such as `2026-12-01`. Before the release, it only dates the packages for Artifact Hub.
     pub(crate) date: String,
     /// Whether the version is released.
     pub(crate) released: bool,
@@ -116,7 +116,7 @@ fn change(entry: &str) -> Change {
 mod tests {
     use super::*;
 
-    const TEXT: &str = "# Changelog\n\n## 0.2.0 (not released yet; begun 2026-12-01)\n\n- Fixed: a, which\n  was b.\n- c: d\n\n\
+    const TEXT: &str = "# Changelog\n\n## 0.2.0 (not released yet; packages dated 2026-12-01)\n\n- Fixed: a, which\n  was b.\n- c: d\n\n\
                         ## 0.1.0 (2026-11-30)\n\nThe first.\n\n- Added: e\n";
 
     #[test]

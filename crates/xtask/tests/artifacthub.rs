@@ -26,7 +26,7 @@ annotations:
 ";
 const README: &str = "# odd-replicas\n\nSee [settings](../../docs/settings.md).\n\n```yaml deny even {\"a\": 1}\n[a](b)\n```\n\n\
      <!-- findings -->\n<!-- /findings -->\n\n<!-- settings -->\n<!-- /settings -->\n";
-const CHANGELOG: &str = "# Changelog\n\n## 0.2.0 (not released yet; begun 2026-12-01)\n\n- Security: `odd-replicas` looks closer,\n  and \
+const CHANGELOG: &str = "# Changelog\n\n## 0.2.0 (not released yet; packages dated 2026-12-01)\n\n- Security: `odd-replicas` looks closer,\n  and \
                          says so.\n- `even-one` goes.\n- `odd-replicas`: more.\n\n## 0.1.0 (2026-11-30)\n\n- Added: the policy `odd-replicas`.\n";
 
 fn root() -> PathBuf {
@@ -260,7 +260,7 @@ fn publish(version: &str, changelog: &str, kwctl: &str, published: &Path) -> Out
 fn a_release_keeps_older_versions_and_is_listed_only_with_its_image() {
     let published = TempDir::new().unwrap();
     let published = published.path();
-    let released = CHANGELOG.replace("not released yet; begun ", "");
+    let released = CHANGELOG.replace("not released yet; packages dated ", "");
     assert!(
         publish("0.1.0", CHANGELOG, "true", published)
             .status

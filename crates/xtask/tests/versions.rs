@@ -161,7 +161,11 @@ fn a_tag_that_is_no_release_is_told() {
         "{told}"
     );
 
-    let open = CHANGELOG.replacen("(2026-11-30)", "(not released yet; begun 2026-11-20)", 1);
+    let open = CHANGELOG.replacen(
+        "(2026-11-30)",
+        "(not released yet; packages dated 2026-11-20)",
+        1,
+    );
     fs::write(folder.path().join("CHANGELOG.md"), open).unwrap();
     assert!(
         versions(folder.path(), &[]).0,
