@@ -243,6 +243,7 @@ fn memory(entry: &Memory) -> Code {
 fn reviewed(entry: &Reviewed) -> Code {
     let Reviewed {
         variables,
+        paths,
         tools,
         slow_programs,
         rewrites_configuration,
@@ -251,7 +252,7 @@ fn reviewed(entry: &Reviewed) -> Code {
     } = entry;
     let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -2,11 +2,12 @@
 
 use policy::{Disruption, Fact, Statement};
 use serde_json::Value;
-use workload::FieldError;
 use workload::catalogue::{Asks, Handler};
 use workload::shell::{Command, Script};
+use workload::{FieldError, glob};
 
 use crate::container::ProbedContainer;
+use crate::findings::ready_while_sealed;
 use crate::probe::{Kind, Probe};
 use crate::view::View;
 
@@ -108,10 +109,22 @@ fn problem(
             return Ok(Some("looks for an answer that not every member may give"));
         }
     }
-    let knows_paths =
-        system.reviewed().is_some() && facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
-    let is_unknown_path = knows_paths && asks.is_none() && !path.is_empty();
-    let is_usual = USUAL_PATHS.contains(&path);
+    let knows_paths = facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
+    let is_unknown_path = system.reviewed().is_some_and(|review| {
+        let is_listed = review.paths.iter().any(|it| glob::matches(it, path));
+        probe.node.value_at("httpGet").is_some() && asks.is_none() && !is_listed
+    });
+    let is_usual = knows_paths && USUAL_PATHS.contains(&path);
+    if passes_over_monitor(container, probe)?
+        || probe.node.value_at("grpc").is_some() && system.reviewed().is_some()
+    {
+        return Ok(Some(
+            "speaks a protocol that the server may not answer on this port",
+        ));
+    }
+    if probe.kind != Kind::Readiness && fails_while_sealed(container, probe)? {
+        return Ok(Some("fails while a new pod waits to be unsealed"));
+    }
 
     Ok(match probe.kind {
         Kind::Readiness if is_for_other_port(view, container, probe)? => {
@@ -120,10 +133,15 @@ fn problem(
         Kind::Readiness if matches!(words.last(), Some(&("--version" | "--help" | "version"))) => {
             Some("does not connect to the server")
         }
-        Kind::Readiness if is_unknown_path && path != "/" => {
+        Kind::Readiness if is_unknown_path && !(knows_paths && path == "/") => {
             Some("requests a path that Quorate does not know")
         }
-        Kind::Readiness if path.contains("live") && knows_paths && view.has_peers()? => {
+        Kind::Readiness
+            if path.contains("live")
+                && knows_paths
+                && system.reviewed().is_some()
+                && view.has_peers()? =>
+        {
             Some("passes before the member has joined")
         }
         Kind::Readiness => None,
@@ -135,6 +153,31 @@ fn problem(
             is_short.then_some("leaves a new pod less than 20 seconds to start")
         }
     })
+}
+
+/// Returns whether the container has a port named `monitor`, and the probe sends its request to another one.
+fn passes_over_monitor(
+    container: &ProbedContainer<'_>,
+    probe: &Probe<'_>,
+) -> Result<bool, FieldError> {
+    let monitor = container
+        .port("monitor")?
+        .and_then(|port| port.container_port);
+    let asked = probe.node.value_at("httpGet.port");
+    Ok(monitor
+        .zip(asked)
+        .is_some_and(|(number, asked)| *asked != "monitor" && *asked != number))
+}
+
+/// Returns whether each new pod needs a person before it answers the probe.
+fn fails_while_sealed(
+    container: &ProbedContainer<'_>,
+    probe: &Probe<'_>,
+) -> Result<bool, FieldError> {
+    let restart = container.container.node.value().zip(container.system);
+    let restart = restart.and_then(|(value, system)| container.pod.manual_restart(value, system));
+    Ok(restart.is_some_and(|it| it.each_pod.is_some())
+        && ready_while_sealed::passing_field(container, probe)?.is_none())
 }
 
 fn expects_unusual_answer(command: &Command) -> bool {

@@ -12,6 +12,8 @@ pub struct Reviewed {
     pub(super) settings: &'static [&'static str],
     /// Globs over commands in lower case.
     pub(super) commands: &'static [&'static str],
+    /// The paths that each running member answers, beside those of its known probes; globs.
+    pub paths: &'static [&'static str],
     /// The general clients, such as `curl`, that its images have.
     pub tools: &'static [&'static str],
     /// The clients that often need more than a second to start.

@@ -98,7 +98,9 @@ pub fn buffer_size(name: &str, value: &str) -> Option<i64> {
     let (number, shift) =
         units.find_map(|(unit, shift)| Some((value.strip_suffix(unit)?, shift)))?;
 
-    let is_filled = has_word(name, &["buffer*", "cache", "mem", "memory", "pool"])
-        && !has_word(name, &["effective", "disk"]);
+    let is_filled = has_word(
+        name,
+        &["buffer*", "cache", "maxmemory", "mem", "memory", "pool"],
+    ) && !has_word(name, &["effective", "disk"]);
     is_filled.then_some(i64::from(number.parse::<u32>().ok()?) << shift)
 }

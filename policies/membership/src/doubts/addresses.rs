@@ -103,11 +103,19 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
 
     let mut doubts = Vec::from_iter(short_list(subject).or_else(|| no_service(subject)));
     for given in subject.settings().filter(|it| !it.has_word(&AUXILIARY)) {
-        let all = addresses(subject, &given.value);
+        let is_suffix = given.words.ends_with("hostname.suffix");
+        let all = addresses(
+            subject,
+            &[if is_suffix { "$(hostname)" } else { "" }, &given.value].concat(),
+        );
         let doubt = only_loopback(subject, given, &all)
             .or_else(|| same_for_all(subject, given, &all))
             .or_else(|| listens_on_a_name(subject, given, &all))
             .or_else(|| of_the_node(subject, given, &all))
+            .or_else(|| {
+                all.iter()
+                    .find_map(|it| in_other_namespace(subject, given, it))
+            })
             .or_else(|| other_range(subject, given, &all))
             .or_else(|| strangers(subject, given, &all))
             .or_else(|| unsealed_by_itself(subject, given, &all))
@@ -187,15 +195,6 @@ fn no_such_pod(
                 "the full name of a pod is POD.{service}.NAMESPACE.svc"
             ))
         }
-        // Without a namespace in the manifests, the list may name the right one.
-        [_, listed, other, ..]
-            if listed == *service
-                && is_written(other)
-                && other != namespace
-                && namespace != "default" =>
-        {
-            Some(format!("the pods are in the namespace {namespace}"))
-        }
         _ => {
             let pods = review.members().ok()?;
             let number = ordinal.parse::<i64>().ok()? - pods.first_ordinal;
@@ -262,6 +261,40 @@ fn of_the_node(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) ->
             "use the address or the name of the pod",
         )
     })
+}
+
+/// Returns the doubt if a name has the Service of the members, or one like their workload, in another namespace than theirs.
+fn in_other_namespace(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    address: &Address,
+) -> Option<Statement> {
+    // Without a namespace in the manifests, the name may have the right one.
+    let namespace = subject
+        .review
+        .object
+        .string_at("metadata.namespace")
+        .ok()??;
+    let labels = address
+        .host
+        .split('.')
+        .skip(usize::from(address.ordinal(subject.set).is_some()));
+    let (service, other) = match labels.collect::<Vec<_>>()[..] {
+        [service, other] | [service, other, "svc", ..] => (service, other),
+        _ => return None,
+    };
+
+    let is_own = service == subject.service || service == subject.set;
+    let is_host = address.is_certain || address.host.contains(".svc");
+    (is_own && is_host && other != namespace && other != "svc" && !other.contains(['$', '{'])).then(
+        || {
+            let reason = format!(
+                "{} names the namespace {other}, but the members are in {namespace}",
+                given.name
+            );
+            Statement::unknown(Fact::OneCluster, reason, "use the same namespace in both")
+        },
+    )
 }
 
 /// Returns the doubt if a range such as `{0...3}` is not that of the pods.
@@ -344,7 +377,8 @@ fn unsealed_by_itself(
 
 fn is_list(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
     let has_members = given.has_word(&["join", "nodes", "routes", "seed*", "servers", "voters"])
-        || given.words.ends_with("cluster.address");
+        || given.words.ends_with("cluster.address")
+        || given.has_word(&["formation"]) && given.words.ends_with("service.name");
     has_members && subject.system.reviewed().is_some()
 }
 
