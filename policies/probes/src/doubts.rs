@@ -115,7 +115,7 @@ fn problem(
         probe.node.value_at("httpGet").is_some() && asks.is_none() && !is_listed
     });
     let is_usual = knows_paths && USUAL_PATHS.contains(&path);
-    if passes_over_monitor(container, probe)?
+    if is_for_other_protocol(container, probe)?
         || probe.node.value_at("grpc").is_some() && system.reviewed().is_some()
     {
         return Ok(Some(
@@ -155,18 +155,27 @@ fn problem(
     })
 }
 
-/// Returns whether the container has a port named `monitor`, and the probe sends its request to another one.
-fn passes_over_monitor(
+/// Returns whether a probe sends HTTP to a port that the catalogue only opens, or passes over one that is named `monitor`.
+fn is_for_other_protocol(
     container: &ProbedContainer<'_>,
     probe: &Probe<'_>,
 ) -> Result<bool, FieldError> {
-    let monitor = container
-        .port("monitor")?
-        .and_then(|port| port.container_port);
-    let asked = probe.node.value_at("httpGet.port");
-    Ok(monitor
-        .zip(asked)
-        .is_some_and(|(number, asked)| *asked != "monitor" && *asked != number))
+    let number = |name: &str| -> Result<Option<i64>, FieldError> {
+        Ok(container
+            .port(name)?
+            .and_then(|port| port.container_port)
+            .map(i64::from))
+    };
+    let asked: Option<i64> = match probe.node.value_at("httpGet.port") {
+        Some(Value::String(name)) => number(name)?,
+        port => port.and_then(Value::as_i64),
+    };
+    let Some(asked) = asked else { return Ok(false) };
+
+    let mut facts = container.system.iter().flat_map(|it| it.health().probes);
+    let is_plain =
+        facts.any(|fact| matches!(fact.handler, Handler::Port(port) if i64::from(port) == asked));
+    Ok(is_plain || number("monitor")?.is_some_and(|monitor| monitor != asked))
 }
 
 /// Returns whether each new pod needs a person before it answers the probe.
