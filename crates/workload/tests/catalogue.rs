@@ -1198,13 +1198,16 @@ fn deciding(row: &schema::System) -> Vec<String> {
     for entry in &row.fault {
         let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
         lines.push(format!(
-            "Finding `{}` {signs}: {} {source}",
+            "Finding `{}`: {} {source}. It is reported {signs}.",
             entry.code, entry.why
         ));
     }
     for entry in &row.doubt {
         let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
-        lines.push(format!("Lowers the map {signs}: {} {source}", entry.why));
+        lines.push(format!(
+            "Doubt: {} {source}. It lowers the map {signs}.",
+            entry.why
+        ));
     }
     if let Some(review) = &row.review {
         let (settings, source) = (codes(&review.settings), cite(&review.sources[0]));
