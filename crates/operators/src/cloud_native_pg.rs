@@ -37,7 +37,11 @@ const FACTS: &[(Fact, &str)] = &[
 /// The annotations that change the pods or stop the operator. Each has the values that do not, and the facts that it can change.
 const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
     ("cnpg.io/podPatch", &["", "[]"], PATCHED),
-    ("cnpg.io/fencedInstances", &["", "[]"], &[Fact::Tolerated]),
+    (
+        "cnpg.io/fencedInstances",
+        &["", "[]"],
+        &[Fact::Tolerated, Fact::Rejoins, Fact::Restarts],
+    ),
     ("cnpg.io/reconciliationLoop", &["", "enabled"], UNATTENDED),
     (
         "cnpg.io/reconcilePodSpec",
@@ -45,6 +49,8 @@ const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
         &[Fact::Updated],
     ),
 ];
+const MOST_FAILOVER_SECONDS: i64 = 120;
+const LEAST_START_SECONDS: i64 = 20;
 const PATCHED: &[Fact] = &[
     Fact::PerNode,
     Fact::PerZone,
@@ -133,6 +139,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     .keeps_data(spec.path().field("storage"))
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
+    pods.doubts.extend(unusual(&spec, instances.into())?);
 
     let annotations = cluster.dig("metadata.annotations")?;
     for (key, harmless, facts) in ANNOTATIONS {
@@ -149,6 +156,28 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
         ));
     }
     with_budget(pods, cluster, &labels, instances)
+}
+
+/// Returns the doubts about values with which a failover takes long, an instance has no time to start, or the cluster takes no writes.
+fn unusual(spec: &Node<'_>, instances: i64) -> Result<Vec<Doubt>, FieldError> {
+    let number = |field| -> Result<Option<i64>, FieldError> { spec.get(field)?.int64() };
+    let is_late = number("failoverDelay")? > Some(MOST_FAILOVER_SECONDS);
+    let is_hurried =
+        number("startDelay")?.is_some_and(|seconds| (1..LEAST_START_SECONDS).contains(&seconds));
+    let needs_all =
+        number("minSyncReplicas")?.is_some_and(|least| least > 0 && least >= instances - 1);
+    let only_follows = spec.boolean_at("replica.enabled")? == Some(true);
+
+    let mut doubts = Vec::new();
+    for (holds, field, fact) in [
+        (is_late, "failoverDelay", Fact::Tolerated),
+        (is_hurried, "startDelay", Fact::Rejoins),
+        (needs_all, "minSyncReplicas", Fact::Tolerated),
+        (only_follows, "replica", Fact::Tolerated),
+    ] {
+        doubts.extend(holds.then(|| Doubt::unread(spec.path().field(field), &[fact])));
+    }
+    Ok(doubts)
 }
 
 /// Adds the anti-affinity term of the operator. A required term stands for its preference, which is enough for instances that do not vote.

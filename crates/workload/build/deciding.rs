@@ -250,9 +250,10 @@ fn reviewed(entry: &Reviewed) -> Code {
         needs_fixed_heap,
         ..
     } = entry;
+    let shortest: Vec<_> = entry.shortest.iter().collect();
     let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -463,6 +463,8 @@ pub(crate) struct Reviewed {
     #[serde(default)]
     pub(crate) paths: Vec<String>,
     #[serde(default)]
+    pub(crate) shortest: BTreeMap<String, usize>,
+    #[serde(default)]
     pub(crate) tools: Vec<String>,
     #[serde(default)]
     pub(crate) slow_programs: Vec<String>,

@@ -14,6 +14,8 @@ pub struct Reviewed {
     pub(super) commands: &'static [&'static str],
     /// The paths that each running member answers, beside those of its known probes; globs.
     pub paths: &'static [&'static str],
+    /// The variables without which a server does not start, each with the least length of its value.
+    pub shortest: &'static [(&'static str, usize)],
     /// The general clients, such as `curl`, that its images have.
     pub tools: &'static [&'static str],
     /// The clients that often need more than a second to start.

@@ -279,9 +279,8 @@ fn in_other_namespace(
         .host
         .split('.')
         .skip(usize::from(address.ordinal(subject.set).is_some()));
-    let (service, other) = match labels.collect::<Vec<_>>()[..] {
-        [service, other] | [service, other, "svc", ..] => (service, other),
-        _ => return None,
+    let ([service, other] | [service, other, "svc", ..]) = labels.collect::<Vec<_>>()[..] else {
+        return None;
     };
 
     let is_own = service == subject.service || service == subject.set;

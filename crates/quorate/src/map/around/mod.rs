@@ -3,6 +3,7 @@
 //! Each file has one subject. An object that is not in the input limits nothing, so these statements mostly lower a verdict.
 
 mod claims;
+mod contents;
 mod controllers;
 mod copies;
 mod deployer;
@@ -32,7 +33,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 17] = [
+const SUBJECTS: [Subject; 18] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -43,6 +44,7 @@ const SUBJECTS: [Subject; 17] = [
     deployer::statements,
     jobs::statements,
     keys::statements,
+    contents::statements,
     scaler::statements,
     copies::statements,
     pod::statements,
