@@ -6,6 +6,8 @@ use super::is_comment;
 
 /// The most sections inside each other that are part of a name.
 const MOST_DEPTH: usize = 8;
+/// Each key can search the rest of its line, so a hostile file must end somewhere.
+const MOST_ENTRIES: usize = 2000;
 const QUOTES: [char; 2] = ['"', '\''];
 
 /// A block in braces, or the indented lines below a key of YAML.
@@ -52,7 +54,7 @@ impl<'t> Reader<'t> {
 
         let has_ended = |section: &mut Section<'_>| section.indent.is_some_and(|own| own >= indent);
         while self.sections.pop_if(has_ended).is_some() {}
-        while !rest.is_empty() {
+        while !rest.is_empty() && self.entries.len() < MOST_ENTRIES {
             rest = self.part(rest.trim_start_matches([' ', '\t', ',']), indent);
         }
     }

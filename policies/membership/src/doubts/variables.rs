@@ -114,7 +114,11 @@ fn undeclared(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
 /// Returns the doubt if a directive such as `KEY monitor NAME …` declares a name, and another one with that key uses a different name.
 fn other_name(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     let (declared, _) = given.value.strip_prefix("monitor,")?.split_once(',')?;
-    let others = subject.given.iter().filter(|it| it.name == given.name);
+    let others = subject
+        .given
+        .iter()
+        .filter(|it| it.name == given.name)
+        .take(32);
     let used = others.filter_map(|it| match it.value.split(',').collect::<Vec<_>>()[..] {
         [_, name, _] => Some(name),
         _ => None,
