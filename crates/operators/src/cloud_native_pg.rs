@@ -139,7 +139,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     .keeps_data(spec.path().field("storage"))
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
-    pods.doubts.extend(unusual(&spec, instances.into())?);
+    pods.doubts.extend(unusual(&spec, instances)?);
 
     let annotations = cluster.dig("metadata.annotations")?;
     for (key, harmless, facts) in ANNOTATIONS {
