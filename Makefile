@@ -8,6 +8,8 @@ GUESTS := $(addprefix --package quorate-,$(POLICIES))
 MODULES := $(TARGET)/policies
 CHECKER := $(TARGET)/quick/quorate
 XTASK := $(TARGET)/quick/xtask
+# The checker of a release is optimised as a whole. That takes about twice as long, so `cargo install` and `make build` leave it out.
+LTO := CARGO_PROFILE_RELEASE_LTO=fat CARGO_PROFILE_RELEASE_CODEGEN_UNITS=1
 ADMIT := $(TARGET)/quick/examples/admit
 # The checker in the browser, and the page around it.
 BROWSER := $(TARGET)/$(GUEST)/guest/quorate-browser.wasm
@@ -119,8 +121,8 @@ reproducible: modules ## build the modules again in another folder with another 
 	$(call say,building the modules once more from nothing)
 	@$(XTASK) reproducible $(ARGS)
 
-bench: build ## measure the checker, as ratios from one run
-	cargo build --release --workspace --locked --example read
+bench: modules ## measure the checker of a release, as ratios from one run
+	$(LTO) cargo build --release --workspace --locked --bin quorate
 	@$(XTASK) bench $(ARGS)
 
 # The programs of a control plane are in the folder QUORATE_CLUSTER_BIN, policy-server and kwctl are POLICY_SERVER and KWCTL, or all on PATH.
@@ -180,17 +182,17 @@ docs: xtask ## the documentation as a site with search, target/site/index.html (
 
 dist: modules ## what a release has for this machine, in target/dist, and the container image; ARGS=--require fails if a part is absent
 	$(call say,putting a release together; the checker may be built anew for it)
-	@$(XTASK) dist $(ARGS)
+	@$(LTO) $(XTASK) dist $(ARGS)
 	$(call say,the container image)
-	@$(XTASK) image $(ARGS)
+	@$(LTO) $(XTASK) image $(ARGS)
 
 image: modules ## the container image of the checker, where podman, docker or buildah is (or CONTAINER names it)
-	@$(XTASK) image $(ARGS)
+	@$(LTO) $(XTASK) image $(ARGS)
 
 push: ## build the policies and the chart, and push them: make push REGISTRY=HOST/PATH (needs kwctl, helm)
 	@test -n "$(REGISTRY)" || { echo 'make push REGISTRY=HOST/PATH, such as ghcr.io/quorate/quorate' >&2; exit 2; }
 	@$(MAKE) --no-print-directory modules
-	@$(XTASK) dist --policies
+	@$(LTO) $(XTASK) dist --policies
 	@$(XTASK) push "$(REGISTRY)" $(ARGS)
 
 push-trial: dist ## try that with a registry on loopback (needs kwctl, helm, docker-registry)
