@@ -92,15 +92,23 @@ pub fn may_decide(name: &str, value: &str, has_peers: bool) -> Option<(About, &'
 
 /// Returns the bytes that a setting gives a buffer or a cache, if it has megabytes or gigabytes.
 pub fn buffer_size(name: &str, value: &str) -> Option<i64> {
+    let is_filled = has_word(
+        name,
+        &["buffer*", "cache", "maxmemory", "mem", "memory", "pool"],
+    ) && !has_word(name, &["effective", "disk"]);
+    size(value).filter(|_| is_filled)
+}
+
+/// Returns the bytes that a setting lets a server keep on its disk, if it has megabytes or gigabytes.
+pub fn disk_size(name: &str, value: &str) -> Option<i64> {
+    size(value).filter(|_| has_word(name, &["disk", "file", "wal"]))
+}
+
+fn size(value: &str) -> Option<i64> {
     let value = value.to_lowercase();
     let value = value.trim_end_matches(['b', 'i']);
     let mut units = [('g', 30), ('m', 20)].into_iter();
     let (number, shift) =
         units.find_map(|(unit, shift)| Some((value.strip_suffix(unit)?, shift)))?;
-
-    let is_filled = has_word(
-        name,
-        &["buffer*", "cache", "maxmemory", "mem", "memory", "pool"],
-    ) && !has_word(name, &["effective", "disk"]);
-    is_filled.then_some(i64::from(number.parse::<u32>().ok()?) << shift)
+    Some(i64::from(number.parse::<u32>().ok()?) << shift)
 }

@@ -1,7 +1,7 @@
 //! Doubts about settings that the catalogue does not know, but whose names suggest that they decide a fact.
 
 use policy::{Disruption, Fact, Statement};
-use workload::catalogue::suspect;
+use workload::catalogue::{dotted, suspect};
 use workload::launch::{Given, is_in};
 use workload::quantity::Quantity;
 
@@ -24,7 +24,9 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
 
     let unknown = subject.settings().filter(|given| !is_judged(given));
     let sizes = subject.given.iter().filter_map(|given| {
-        above_the_claim(subject, given).or_else(|| above_the_memory(subject, given))
+        above_the_claim(subject, given)
+            .or_else(|| above_the_memory(subject, given))
+            .or_else(|| wrong_unit(subject, given))
     });
     let drives = subject
         .given
@@ -78,6 +80,41 @@ fn above_the_memory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Stat
         Statement::unknown(Fact::Running, reason, "lower it, or raise the limit")
             .at_place(&given.place)
     })
+}
+
+/// Returns the doubt if a limit of memory is less than a mebibyte, or has a unit that Go refuses.
+fn wrong_unit(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let systems = subject.servers.iter().filter_map(|server| server.system());
+    let counts_bytes = systems
+        .flat_map(|system| system.memory())
+        .filter(|memory| memory.units.contains(&("", "")))
+        .flat_map(|memory| memory.names)
+        .any(|name| dotted(name.name()) == given.words);
+    let is_tiny = matches!(given.value.parse::<u32>(), Ok(1..1_048_576));
+
+    // Source: `parseByteCount` in runtime/string.go of Go.
+    let unit = given
+        .value
+        .trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let go_refuses = given.name == "GOMEMLIMIT"
+        && unit.len() < given.value.len()
+        && !["", "B", "KiB", "MiB", "GiB", "TiB"].contains(&unit);
+
+    let (problem, settle) = if counts_bytes && is_tiny {
+        (
+            "has no unit, so it allows less than a mebibyte",
+            "add the unit",
+        )
+    } else if go_refuses {
+        (
+            "has a unit with which no Go program starts",
+            "use MiB or GiB",
+        )
+    } else {
+        return None;
+    };
+    let reason = format!("{} {problem}", given.name);
+    Some(Statement::unknown(Fact::Running, reason, settle).at_place(&given.place))
 }
 
 /// Returns the doubt if the command names a range of members with a path, and no claim is there.

@@ -41,6 +41,9 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let mut statements = workload.object.states(Fact::Running, || {
         let has_claims = !templates.is_empty() || !named.is_empty();
         let mut all = Vec::from_iter(of_root(workload)?.filter(|_| has_claims));
+        if templates.is_empty() {
+            all.extend(only_read(&volumes)?);
+        }
         for template in &templates {
             all.extend(unusable(workload, template)?);
         }
@@ -64,6 +67,25 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         );
     }
     statements
+}
+
+/// Returns the doubt if a pod names claims, and can write to none of them.
+fn only_read(volumes: &[Node<'_>]) -> Result<Option<Statement>, FieldError> {
+    let mut last = None;
+    for volume in volumes {
+        let claim = volume.get("persistentVolumeClaim")?;
+        if claim.value().is_some() {
+            if claim
+                .value_at("readOnly")
+                .is_none_or(|value| *value != true)
+            {
+                return Ok(None);
+            }
+            last = Some(claim.path().field("readOnly"));
+        }
+    }
+    let reason = "the pod attaches its claim only for reading";
+    Ok(last.map(|path| Statement::unknown(Fact::Running, reason, "remove readOnly").at(path)))
 }
 
 fn unusable(workload: &Workload<'_>, claim: &Node<'_>) -> Result<Option<Statement>, FieldError> {

@@ -62,10 +62,11 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         .collect()
 }
 
-/// Returns the doubt about the first setting in a map of [`PASSED_ON`] that is suspect, or that fills the largest memory limit.
+/// Returns the doubt about the first setting in a map of [`PASSED_ON`] that is suspect, or that fills the largest memory limit or volume.
 fn passed_on(resource: &Object<'_>, system: &System, has_peers: bool) -> Option<Statement> {
     let review = system.reviewed()?;
-    let (mut settings, mut limit) = (Vec::new(), None);
+    let bytes = |value: &Value| Quantity::of_value(value).ok()?.whole();
+    let (mut settings, mut limit, mut volume) = (Vec::new(), None, None);
     let mut open = vec![resource.node.value_at("spec")?];
     while let Some(value) = open.pop() {
         open.extend(value.as_array().into_iter().flatten());
@@ -73,11 +74,9 @@ fn passed_on(resource: &Object<'_>, system: &System, has_peers: bool) -> Option<
             if PASSED_ON.contains(&key.as_str()) {
                 settings.extend(inner.as_object().into_iter().flatten());
             } else if key == "limits" {
-                limit = limit.max(
-                    Quantity::of_value(&inner["memory"])
-                        .ok()
-                        .and_then(|it| it.whole()),
-                );
+                limit = limit.max(bytes(&inner["memory"]));
+            } else if key.to_lowercase().ends_with("storage") {
+                volume = volume.max(bytes(inner)).max(bytes(&inner["size"]));
             }
             open.push(inner);
         }
@@ -93,6 +92,9 @@ fn passed_on(resource: &Object<'_>, system: &System, has_peers: bool) -> Option<
         let words = dotted(name);
         if limit.is_some() && suspect::buffer_size(&words, &value) >= limit {
             return Some((name, "leaves no room in the memory limit".to_owned()));
+        }
+        if volume.is_some() && suspect::disk_size(&words, &value) >= volume {
+            return Some((name, "leaves no room in the volume".to_owned()));
         }
         let is_known =
             suspect::is_judged(&judged, &words, &value) || review.is_harmless(&words, &value);
