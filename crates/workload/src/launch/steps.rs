@@ -30,8 +30,11 @@ impl Step<'_> {
 
     /// Returns the beginning of the command, for a message.
     pub fn short(&self) -> String {
-        let words = self.words.iter().take(4).map(String::as_str);
-        let words: Vec<_> = words.take_while(|word| !word.contains(' ')).collect();
+        let mut words: Vec<_> = self.words.iter().take(4).map(String::as_str).collect();
+        let is_script = |word: &&str| word.contains(' ');
+        if let Some(position) = words.iter().skip(1).position(is_script) {
+            words.truncate(position + 1);
+        }
         excerpt(&words.join(" "))
     }
 }
