@@ -53,7 +53,11 @@ fn quorate(folder: &Path, arguments: &[&str]) -> (i32, String) {
     } = command(folder, arguments).output().unwrap();
     // On a slow machine, a large input gets a line of progress.
     let errors = String::from_utf8_lossy(&stderr);
-    let is_progress = |line: &str| line.ends_with("files and folders read");
+    let is_progress = |line: &str| {
+        ["reading", "rendering", "checking"]
+            .iter()
+            .any(|step| line.starts_with(&format!("quorate: {step}")))
+    };
     assert!(errors.lines().all(is_progress), "{arguments:?}: {errors}");
     (status.code().unwrap(), String::from_utf8(stdout).unwrap())
 }

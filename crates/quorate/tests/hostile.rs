@@ -36,7 +36,11 @@ fn check(folder: &Path, arguments: &[&str]) -> (i32, String) {
         .unwrap();
     // On a slow machine, a large input gets a line of progress.
     let errors = String::from_utf8_lossy(&output.stderr);
-    let is_progress = |line: &str| line.ends_with("files and folders read");
+    let is_progress = |line: &str| {
+        ["reading", "rendering", "checking"]
+            .iter()
+            .any(|step| line.starts_with(&format!("quorate: {step}")))
+    };
     assert!(errors.lines().all(is_progress), "{errors}");
     (
         output.status.code().unwrap(),

@@ -122,6 +122,11 @@ fn problem(
             "speaks a protocol that the server may not answer on this port",
         ));
     }
+    if is_for_state_transfer(container, probe)? {
+        return Ok(Some(
+            "asks a port that may be open only during a state transfer",
+        ));
+    }
     if probe.kind != Kind::Readiness && fails_while_sealed(container, probe)? {
         return Ok(Some("fails while a new pod waits to be unsealed"));
     }
@@ -176,6 +181,21 @@ fn is_for_other_protocol(
     let is_plain =
         facts.any(|fact| matches!(fact.handler, Handler::Port(port) if i64::from(port) == asked));
     Ok(is_plain || number("monitor")?.is_some_and(|monitor| monitor != asked))
+}
+
+/// Returns whether a probe connects to a port that is named after a state transfer. It misses ports with other names.
+fn is_for_state_transfer(
+    container: &ProbedContainer<'_>,
+    probe: &Probe<'_>,
+) -> Result<bool, FieldError> {
+    let Some(asked) = probe.node.value_at("tcpSocket.port") else {
+        return Ok(false);
+    };
+    Ok(container.container.ports()?.into_iter().any(|port| {
+        let name = port.name.unwrap_or_default();
+        let is_asked = asked == name || port.container_port.is_some_and(|number| *asked == number);
+        is_asked && (name.contains("transfer") || ["ist", "sst"].contains(&name))
+    }))
 }
 
 /// Returns whether each new pod needs a person before it answers the probe.

@@ -2,11 +2,22 @@
 
 use policy::{Disruption, Fact, Review, Statement};
 use serde_json::Value;
-use workload::catalogue::{System, topic};
+use workload::catalogue::{Asks, System, topic};
 use workload::launch::{FileKey, Launch, OfPod, Traces};
 use workload::{glob, health};
 
 use super::Subject;
+
+/// Options of Java 8 with which Java 17 does not start.
+const OF_OLD_JAVA: [&str; 7] = [
+    "MaxPermSize",
+    "PrintGCDateStamps",
+    "PrintGCTimeStamps",
+    "UseCGroupMemoryLimitForHeap",
+    "UseConcMarkSweepGC",
+    "UseGCLogFileRotation",
+    "UseParNewGC",
+];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let Subject {
@@ -25,6 +36,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         missing_file(launch),
         name_as_number(subject),
         waits_for_readiness(subject),
+        hidden_without_majority(subject),
+        option_of_old_java(subject),
         read_only_file(system, launch),
         changing_version(system, launch),
         expects_more_members(subject),
@@ -93,6 +106,40 @@ fn waits_for_readiness(subject: &Subject<'_, '_>) -> Option<Statement> {
         "{cause} only after the readinessProbe passes, and its port may open only with a majority"
     );
     Some(Statement::unknown(Fact::Restarts, reason, settle).at(probe.path()))
+}
+
+/// Returns the doubt if the Service names only ready pods, and these need the majority. The finding needs proof that the members use these names.
+fn hidden_without_majority(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let container = subject.launch.container();
+    let probe = container.node.get("readinessProbe").ok()?;
+    let (fact, _) = health::fact(subject.system, container, &probe, "").ok()??;
+    if !subject.has_peers() || fact.asks != Asks::Quorum {
+        return None;
+    }
+
+    let namespace = subject.review.namespace;
+    let service = namespace.get("v1", "Service", subject.service).ok()??;
+    (service["spec"]["publishNotReadyAddresses"] != true).then(|| {
+        let reason =
+            "a pod has a name only after the readinessProbe passes, which needs the majority";
+        let settle = "set publishNotReadyAddresses in the Service";
+        Statement::unknown(Fact::Restarts, reason, settle).at(probe.path())
+    })
+}
+
+/// Returns the doubt if a setting has an option of Java 8. The version of Java in the image is not known.
+fn option_of_old_java(subject: &Subject<'_, '_>) -> Option<Statement> {
+    subject.system.reviewed()?;
+    subject.given.iter().find_map(|given| {
+        let option = OF_OLD_JAVA
+            .iter()
+            .find(|option| given.value.contains(**option))?;
+        let reason = format!(
+            "{} has {option}, with which Java 17 does not start",
+            given.name
+        );
+        Some(Statement::unknown(Fact::Running, reason, "remove the option").at_place(&given.place))
+    })
 }
 
 fn missing_file(launch: &Launch<'_>) -> Option<Statement> {
