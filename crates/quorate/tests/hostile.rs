@@ -158,11 +158,19 @@ fn time_grows_with_the_input() {
         )
     };
     let sets = |count: usize, between: &str| (0..count).map(set).collect::<Vec<_>>().join(between);
-    let inputs: [(&str, &dyn Fn(usize) -> String); 5] = [
+    let inputs: [(&str, &dyn Fn(usize) -> String); 6] = [
         ("templates without an end", &|size| {
             format!("a: [{}", ": {{ ".repeat(20_000 * size))
         }),
         ("sets in one namespace", &|size| sets(250 * size, "\n---\n")),
+        ("sets with Services", &|size| {
+            let service = |number| {
+                format!(
+                    "\n---\napiVersion: v1\nkind: Service\nmetadata: {{ name: zk-{number} }}\nspec: {{ selector: {{ app: zk-{number} }} }}"
+                )
+            };
+            sets(40 * size, "\n---\n") + &(0..40 * size).map(service).collect::<String>()
+        }),
         ("a list on one line", &|size| {
             format!(
                 "{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{}]}}",

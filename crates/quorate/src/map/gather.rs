@@ -49,6 +49,7 @@ pub(crate) fn add_rows(report: &mut Report, applied: &Applied, configured: &Conf
     let sets = sets.filter_map(|set| Some((set.namespace.clone(), set.name.clone()?)));
     let gatherer = Gatherer {
         sets: sets.collect(),
+        searches: around::Searches::default(),
         applied,
         configured,
         findings,
@@ -86,6 +87,7 @@ struct Gatherer<'a> {
     /// The findings and the faults, by the judged object.
     findings: HashMap<&'a ObjectRef, Vec<&'a Diagnostic>>,
     faults: &'a [Diagnostic],
+    searches: around::Searches,
     /// The namespaces and the names of the StatefulSets of all systems.
     sets: HashSet<(Option<String>, String)>,
     /// The notes that some rules did not run for an object.
@@ -129,7 +131,12 @@ impl Gatherer<'_> {
 
         small_cluster::state(self.configured.size, system.members, &mut facts);
         if let Some(members) = system.members {
-            let zones = around::zones_of_volumes(system, self.applied, self.configured.size);
+            let zones = around::zones_of_volumes(
+                system,
+                self.applied,
+                self.configured.size,
+                &self.searches,
+            );
             room::fit_advice(self.configured.size, zones, members, &mut facts);
         }
         for settled in &self.configured.settled {
@@ -181,6 +188,7 @@ impl Gatherer<'_> {
             system,
             self.applied,
             self.configured.size,
+            &self.searches,
         ));
         all
     }

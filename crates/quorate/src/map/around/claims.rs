@@ -59,7 +59,16 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         }));
     }
     for (api_version, kind, volumes) in USERS {
-        let users = around.list(api_version, kind, workload.namespace);
+        let users = around.once(&format!("{kind} with a claim"), workload.namespace, || {
+            let mut all = around.list(api_version, kind, workload.namespace);
+            all.retain(|user| {
+                let volumes = user.node.items_at(volumes).unwrap_or_default();
+                volumes
+                    .iter()
+                    .any(|volume| volume.value_at("persistentVolumeClaim").is_some())
+            });
+            all
+        });
         statements.extend(
             users
                 .iter()

@@ -44,28 +44,11 @@ const TIMERS: [&str; 4] = [
 ];
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    // Without its definition, a custom resource that names no namespace counts as outside of all.
-    let outside = (workload.namespace == cluster::DEFAULT_NAMESPACE).then_some("");
-    let namespaces = [workload.namespace].into_iter().chain(outside);
-    let positions = namespaces
-        .filter_map(|name| around.applied.namespaces.get(name))
-        .flatten();
-    let objects = positions.map(|position| Object::at(around.applied, *position));
-    let mut acting = objects.filter(|object| {
-        let group = object
-            .identity
-            .api_version
-            .split('/')
-            .next()
-            .unwrap_or_default();
-        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
-        is_custom
-            && !PASSIVE
-                .iter()
-                .any(|part| object.identity.kind.contains(part))
+    let acting = around.once("acting resources", workload.namespace, || {
+        acting(around, workload.namespace)
     });
-
     let by_resource = acting
+        .iter()
         .find(|object| is_about(&object.node, workload))
         .map(|object| {
             let reason = format!(
@@ -80,6 +63,31 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             statement.in_object(Some(object.identity.clone()))
         });
     by_resource.into_iter().chain(timer(workload)).collect()
+}
+
+/// Returns the custom resources of a namespace that may act on pods.
+fn acting<'a>(around: &Around<'a>, namespace: &str) -> Vec<Object<'a>> {
+    // Without its definition, a custom resource that names no namespace counts as outside of all.
+    let outside = (namespace == cluster::DEFAULT_NAMESPACE).then_some("");
+    let namespaces = [namespace].into_iter().chain(outside);
+    let positions = namespaces
+        .filter_map(|name| around.applied.namespaces.get(name))
+        .flatten();
+    let objects = positions.map(|position| Object::at(around.applied, *position));
+    let acting = objects.filter(|object| {
+        let group = object
+            .identity
+            .api_version
+            .split('/')
+            .next()
+            .unwrap_or_default();
+        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+        is_custom
+            && !PASSIVE
+                .iter()
+                .any(|part| object.identity.kind.contains(part))
+    });
+    acting.collect()
 }
 
 fn is_about(object: &Node<'_>, workload: &Workload<'_>) -> bool {

@@ -46,18 +46,30 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
 
 /// Returns the doubt if an Application replaces all objects of the namespace by force. It may deploy only others there.
 fn of_application(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
-    let namespaces = around.applied.namespaces.keys();
-    let mut all = namespaces.flat_map(|it| around.list("argoproj.io/v1alpha1", "Application", it));
-    all.find_map(|application| {
-        let options = application.node.dig("spec.syncPolicy.syncOptions").ok()?;
-        let words = options.strings().ok()?;
-        let is_forced = words.contains(&"Force=true") && words.contains(&"Replace=true");
+    const SYNC_OPTIONS: &str = "spec.syncPolicy.syncOptions";
+
+    let forced = around.once("forced Applications", "", || {
+        let namespaces = around.applied.namespaces.keys();
+        let all =
+            namespaces.flat_map(|name| around.list("argoproj.io/v1alpha1", "Application", name));
+        all.filter(|application| {
+            let words = application
+                .node
+                .strings_at(SYNC_OPTIONS)
+                .unwrap_or_default();
+            words.contains(&"Force=true") && words.contains(&"Replace=true")
+        })
+        .collect()
+    });
+
+    forced.iter().find_map(|application| {
+        let options = application.node.dig(SYNC_OPTIONS).ok()?;
         let namespace = application
             .node
             .text_at("spec.destination.namespace")
             .ok()?;
 
-        (is_forced && ["", workload.namespace].contains(&namespace)).then(|| {
+        ["", workload.namespace].contains(&namespace).then(|| {
             let reason = format!(
                 "{} deletes its objects at each sync, which can stop all members at once",
                 application.spoken()

@@ -28,6 +28,7 @@ use policy::fact::{Fact, Statement};
 use crate::config::clusters::ClusterSize;
 use crate::deployment::applied::Applied;
 use crate::model::system::System;
+pub(super) use objects::Searches;
 use objects::{Around, Workload};
 
 /// Returns the statements about one workload of a system.
@@ -61,6 +62,7 @@ pub(super) fn statements(
     system: &System,
     applied: &Applied,
     size: ClusterSize,
+    searches: &Searches,
 ) -> Vec<(usize, Statement)> {
     let (mut workloads, mut statements) = (Vec::new(), Vec::new());
     for position in &system.workloads {
@@ -75,6 +77,7 @@ pub(super) fn statements(
         system,
         workloads: &workloads,
         size,
+        searches,
     };
     for workload in &workloads {
         let own = SUBJECTS
@@ -90,6 +93,7 @@ pub(super) fn zones_of_volumes(
     system: &System,
     applied: &Applied,
     size: ClusterSize,
+    searches: &Searches,
 ) -> Option<i64> {
     let mut classes = applied
         .cluster
@@ -103,6 +107,7 @@ pub(super) fn zones_of_volumes(
         system,
         workloads: &workloads,
         size,
+        searches,
     };
     // Each workload may have other zones.
     let zones = workloads

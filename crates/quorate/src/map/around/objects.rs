@@ -1,8 +1,10 @@
 //! A system and the objects of its environment, as the subjects read them.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
+use foldhash::HashMap;
 use operators::Created;
 use policy::fact::{Fact, Statement};
 use policy::{Level, ObjectRef};
@@ -24,11 +26,17 @@ pub(super) struct Around<'a> {
     /// The workloads of the system.
     pub(super) workloads: &'a [Workload<'a>],
     pub(super) size: ClusterSize,
+    pub(super) searches: &'a Searches,
 }
+
+/// The positions that searches found in an environment, by the name of the search and the namespace. All systems share them.
+#[derive(Default)]
+pub(crate) struct Searches(RefCell<HashMap<(String, String), Vec<usize>>>);
 
 /// An object of the environment.
 #[derive(Clone, Copy)]
 pub(super) struct Object<'a> {
+    position: usize,
     pub(super) node: Node<'a>,
     pub(super) identity: &'a ObjectRef,
 }
@@ -51,8 +59,35 @@ pub(super) struct Workload<'a> {
 }
 
 impl<'a> Around<'a> {
+    /// Returns the result of a search that does not depend on the system. It runs once for each name and namespace.
+    pub(super) fn once(
+        &self,
+        name: &str,
+        namespace: &str,
+        search: impl FnOnce() -> Vec<Object<'a>>,
+    ) -> Vec<Object<'a>> {
+        let key = (name.to_owned(), namespace.to_owned());
+        if let Some(positions) = self.searches.0.borrow().get(&key) {
+            return positions
+                .iter()
+                .map(|position| Object::at(self.applied, *position))
+                .collect();
+        }
+
+        let objects = search();
+        let positions = objects.iter().map(|object| object.position).collect();
+        self.searches.0.borrow_mut().insert(key, positions);
+        objects
+    }
+
     /// Returns the objects of a kind in a namespace; those outside of namespaces for the empty name.
     pub(super) fn list(&self, api_version: &str, kind: &str, namespace: &str) -> Vec<Object<'a>> {
+        self.once(&format!("{api_version}/{kind}"), namespace, || {
+            self.search(api_version, kind, namespace)
+        })
+    }
+
+    fn search(&self, api_version: &str, kind: &str, namespace: &str) -> Vec<Object<'a>> {
         let position = |namespace: &str, value: &Arc<Value>| {
             let name = value["metadata"]["name"].as_str()?;
             let cluster = &self.applied.cluster;
@@ -119,6 +154,7 @@ impl<'a> Around<'a> {
 impl<'a> Object<'a> {
     pub(super) fn at(applied: &'a Applied, position: usize) -> Self {
         Self {
+            position,
             node: Node::root(applied.value(position)),
             identity: &applied.identities[position],
         }

@@ -34,7 +34,29 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
                 .at(service.node.path().field("spec")),
         )
     };
-    services.iter().filter_map(of_service).collect()
+    let own = services
+        .iter()
+        .filter(|service| !is_for_others(service, workload));
+    own.filter_map(of_service).collect()
+}
+
+/// Returns whether neither the name nor the selector of a Service fits the workload. This quick test rules out most Services.
+fn is_for_others(service: &Object<'_>, workload: &Workload<'_>) -> bool {
+    let (name, own) = (service.name(), workload.object.name());
+    let selector = service
+        .node
+        .value_at("spec.selector")
+        .and_then(Value::as_object);
+    let differs = selector.into_iter().flatten().any(|(key, wanted)| {
+        workload
+            .labels
+            .value(key)
+            .is_some_and(|value| wanted != value)
+    });
+    differs
+        && !name.starts_with(own)
+        && !own.starts_with(name)
+        && workload.object.node.text_at("spec.serviceName") != Ok(name)
 }
 
 fn doubt(
@@ -62,14 +84,11 @@ fn doubt(
             "give it the selector of the members, or delete it if nothing uses it",
         )));
     }
-    let single = all
-        .iter()
-        .filter(|other| selects_one(other, workload))
-        .count();
+    let single = all.iter().filter(|other| selects_one(other, workload));
     // Without votes, one pod is the primary for good.
     if around.system.votes == Some(true)
         && selects_one(service, workload)
-        && i64::try_from(single).is_ok_and(|it| it < workload.replicas)
+        && i64::try_from(single.count()).is_ok_and(|it| it < workload.replicas)
     {
         return Ok(Some((
             "selects a single pod, so its clients depend on that one",
