@@ -56,7 +56,7 @@ fn wrong_syntax(
     )
 }
 
-/// Returns whether a file is not in the format of its extension. Of the formats with blocks, it only counts the brackets.
+/// Returns whether a file is not in the format of its extension. For formats with blocks, it only counts brackets.
 fn is_broken(name: &str, text: &str) -> bool {
     // A script may still fill in a template.
     if text.trim().is_empty() || text.contains("{{") || text.contains("${") {
