@@ -3,8 +3,9 @@
 //! A path starts at the root of the custom resource, as `spec.replicas` does. With a leading dot, it starts at [`Part::at`].
 //! A label or an annotation is written `metadata.labels[KEY]`.
 //!
-//! In names, labels and the advice about storage, `{name}` is the name of the custom resource, `{part}` is [`Part::label`],
-//! `{at}` is the path of the part, and `{spec.a.b}` is the value of that field.
+//! Names, labels and the advice about storage can have placeholders.
+//! `{name}` is the name of the custom resource, and `{spec.a.b}` is the value of that field.
+//! `{part}` is [`Part::label`], and `{at}` is the path of the part.
 
 mod create;
 mod place;

@@ -30,7 +30,7 @@ struct Subject<'s, 'a> {
     given: Vec<Given<'a>>,
     /// The name of the workload.
     set: &'s str,
-    /// The Service that gives its pods their names; empty if there is none.
+    /// The name of the Service that gives the pods their names. It is empty without such a Service.
     service: &'s str,
     /// Those of all workloads of the system.
     members: i64,
