@@ -9,11 +9,16 @@ use std::{env, fs};
 
 #[path = "build/deciding.rs"]
 mod deciding;
+#[path = "src/catalogue/dotted.rs"]
+#[allow(unreachable_pub, reason = "the library exports it")]
+mod dotted;
 #[path = "build/files.rs"]
 mod files;
 #[path = "src/glob.rs"]
 #[allow(unreachable_pub, reason = "the library exports it")]
 mod glob;
+#[path = "build/known.rs"]
+mod known;
 #[path = "build/launch.rs"]
 mod launch;
 #[path = "build/schema.rs"]
@@ -40,12 +45,16 @@ fn main() -> ExitCode {
 fn generate() -> Result<(), String> {
     let folder = env::var("CARGO_MANIFEST_DIR").map_err(|error| error.to_string())?;
     let output = env::var("OUT_DIR").map_err(|error| error.to_string())?;
-    let systems = files::read(&Path::new(&folder).join("catalogue"))?;
-    fs::write(
-        Path::new(&output).join("catalogue.rs"),
-        statics(&systems)? + &launch::statics(&systems)? + &deciding::statics(&systems)?,
-    )
-    .map_err(|error| error.to_string())
+    let folder = Path::new(&folder).join("catalogue");
+    let systems = files::read(&folder)?;
+    let parts = [
+        statics(&systems)?,
+        launch::statics(&systems)?,
+        deciding::statics(&systems)?,
+        known::statics(&folder.join("settings"))?,
+    ];
+    fs::write(Path::new(&output).join("catalogue.rs"), parts.concat())
+        .map_err(|error| error.to_string())
 }
 
 fn statics(systems: &[System]) -> Result<String, String> {

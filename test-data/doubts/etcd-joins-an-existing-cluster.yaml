@@ -1,6 +1,6 @@
 # No member founds the cluster.
 # verdict: etcd nodeFails,podReplaced,drain,update unknown
-# says: Quorate does not know this value of --initial-cluster-state
+# says: only if a cluster already runs
 bundle: ensembles/etcd-sound.yaml
 changes:
 - from: "        - etcd\n"

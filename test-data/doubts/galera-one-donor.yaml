@@ -1,6 +1,6 @@
 # The first pod has no donor.
 # verdict: galera podReplaced,drain,update unknown
-# says: Quorate does not know this value of --wsrep-sst-donor
+# says: Quorate does not know the setting --wsrep-sst-donor
 bundle: ensembles/galera-sound.yaml
 changes:
 - from: "--binlog-format=ROW"

@@ -1,6 +1,6 @@
 # A member starts without its replica set.
 # verdict: mongodb nodeFails,podReplaced,drain,update unknown
-# says: Quorate does not know this value of recoverFromOplogAsStandalone
+# says: Quorate does not know the setting setParameter.recoverFromOplogAsStandalone
 bundle: ensembles/mongodb-sound.yaml
 changes:
 - from: "--bind_ip_all]"

@@ -1,6 +1,6 @@
 # The server ends after the repair.
 # verdict: mongodb nodeFails,podReplaced,drain,update unknown
-# says: Quorate does not know this value of --repair
+# says: Quorate does not know the setting --repair
 bundle: ensembles/mongodb-sound.yaml
 changes:
 - from: "--bind_ip_all]"

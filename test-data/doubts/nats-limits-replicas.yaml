@@ -1,6 +1,6 @@
 # No stream can have replicas.
 # verdict: nats nodeFails unknown
-# says: Quorate does not know this value of jetstream.unique_tag
+# says: Quorate does not know the setting jetstream.unique_tag
 bundle: ensembles/nats-sound.yaml
 changes:
 - from: "{ store_dir: /data }"

@@ -1,6 +1,6 @@
 # Another file has the members.
 # verdict: zookeeper nodeFails,podReplaced,drain,update unknown
-# says: Quorate does not know this value of dynamicConfigFile
+# says: Quorate does not know the setting dynamicConfigFile
 bundle: ensembles/zookeeper-sound.yaml
 changes:
 - from: "        env:\n"

@@ -1,6 +1,6 @@
 # The buffers are larger than the memory of a pod.
 # verdict: orders nodeFails unknown
-# says: shared_buffers, which leaves no room
+# says: shared_buffers leaves no room
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: { name: orders }

@@ -1,6 +1,6 @@
 # The write-ahead log that is kept fills the volume.
 # verdict: orders nodeFails unknown
-# says: wal_keep_size, which leaves no room in the volume
+# says: wal_keep_size leaves no room in the volume
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: { name: orders }

@@ -11,10 +11,15 @@
 
 use serde::{Deserialize, Serialize};
 use workload::Path;
-use workload::catalogue::About;
+use workload::catalogue::{About, Unknown};
 
 use crate::finding::ObjectRef;
 use crate::rule::Disruption;
+
+/// The most forms of a value that a doubt lists.
+const MOST_VALUES: usize = 4;
+/// The most doubts about the unknown settings of one server.
+const MOST_SETTINGS: usize = 200;
 
 /// A question about a system. Those that begin with "how many" are shown by [`Statement::number`], and count all its workloads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -108,6 +113,8 @@ pub struct Statement {
     pub during: &'static [Disruption],
     /// The conditions that it rests on and that manifests cannot show, such as "each topic has 3 replicas".
     pub assumes: Vec<String>,
+    /// The name of the setting that Quorate does not know. An owner can accept it by this name.
+    pub setting: Option<String>,
 }
 
 impl Statement {
@@ -121,6 +128,7 @@ impl Statement {
             path: Path::default(),
             during: &[],
             assumes: Vec::new(),
+            setting: None,
         }
     }
 
@@ -138,6 +146,36 @@ impl Statement {
     /// Returns the statement that the manifests do not decide the fact. `settle` says what would decide it.
     pub fn unknown(fact: Fact, reason: impl Into<String>, settle: impl Into<String>) -> Self {
         Self::new(fact, State::Unknown, reason.into(), settle.into())
+    }
+
+    /// Returns the doubt about a setting that the catalogue does not list, or not with this value.
+    pub fn unknown_setting(name: &str, unknown: &Unknown) -> Self {
+        let (part, settle) = match unknown {
+            Unknown::Name => ("the setting", "check its name and its effect".to_owned()),
+            Unknown::Value(known) if known.is_empty() || known.len() > MOST_VALUES => {
+                ("this value of", "check the value".to_owned())
+            }
+            Unknown::Value(known) => (
+                "this value of",
+                format!("use a known value ({})", known.join(", ")),
+            ),
+        };
+        let reason = format!("Quorate does not know {part} {name}, which may stop a member");
+        Self {
+            setting: Some(name.to_owned()),
+            ..Self::unknown(Fact::Running, reason, settle).during(&[Disruption::Always])
+        }
+    }
+
+    /// Returns the first of many doubts about settings, and one for the rest. So an owner who accepts the first hides nothing.
+    pub fn limit_unknown_settings(mut all: Vec<Self>) -> Vec<Self> {
+        if all.len() > MOST_SETTINGS {
+            all.truncate(MOST_SETTINGS);
+            let reason = format!("Quorate does not know more than {MOST_SETTINGS} of the settings");
+            let rest = Self::unknown(Fact::Running, reason, "");
+            all.push(rest.during(&[Disruption::Always]));
+        }
+        all
     }
 
     /// Returns the statement that the system can fail, or needs a person. `fix` removes the risk.

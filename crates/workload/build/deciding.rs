@@ -4,7 +4,7 @@ use crate::schema::{
     ClusterSign, Copies, Count, Doubt, Fault, ImageDirectory, Kept, Memory, PrivateFile, Reviewed,
     Sign, System, Votes,
 };
-use crate::{list, option};
+use crate::{known, list, option};
 
 type Code = Result<String, String>;
 
@@ -243,6 +243,7 @@ fn memory(entry: &Memory) -> Code {
 fn reviewed(entry: &Reviewed) -> Code {
     let Reviewed {
         variables,
+        passed_on,
         paths,
         tools,
         slow_programs,
@@ -251,9 +252,15 @@ fn reviewed(entry: &Reviewed) -> Code {
         ..
     } = entry;
     let shortest: Vec<_> = entry.shortest.iter().collect();
-    let [settings, commands] = [globs(&entry.settings)?, globs(&entry.commands)?];
+    let settings = list(&entry.settings, |id| Ok(format!("&{}", known::name(id))))?;
+    let resources: Vec<_> = entry.resources.iter().collect();
+    let resources = list(&resources, |(kind, id)| {
+        Ok(format!("({kind:?}, &{})", known::name(id)))
+    })?;
+    let commands = globs(&entry.commands)?;
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+        "Reviewed {{ variables: &{variables:?}, settings: {settings}, passed_on: &{passed_on:?}, resources: {resources}, \
+         commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -1,11 +1,13 @@
 //! Reads the files of the catalogue, checks them, and puts the systems into the order of recognition.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use serde::de::DeserializeOwned;
+
 use crate::glob;
-use crate::schema::{Model, System};
+use crate::schema::{Model, Source, System};
 
 /// Returns the systems of the files in `folder`, in the order in which they are tried.
 ///
@@ -31,22 +33,30 @@ pub(crate) fn read(folder: &Path) -> Result<Vec<System>, String> {
 }
 
 fn read_file(path: &Path, id: &str) -> Result<System, String> {
-    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
-    let mut system: System = toml::from_str(&text).map_err(|error| {
-        // Cargo shows only one line of an error.
-        let before = error.span().map_or("", |span| &text[..span.start]);
-        format!("line {}: {}", before.split('\n').count(), error.message())
-    })?;
+    let mut system: System = parse(path)?;
     id.clone_into(&mut system.id);
 
-    check_sources(&system)?;
+    check_sources(&system.sources, system.cited())?;
     Ok(system)
 }
 
+/// Returns the content of a TOML file.
+pub(crate) fn parse<T: DeserializeOwned>(path: &Path) -> Result<T, String> {
+    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
+    toml::from_str(&text).map_err(|error| {
+        // Cargo shows only one line of an error.
+        let before = error.span().map_or("", |span| &text[..span.start]);
+        format!("line {}: {}", before.split('\n').count(), error.message())
+    })
+}
+
 /// Checks that the source of each fact exists, and that each source belongs to a fact.
-fn check_sources(system: &System) -> Result<(), String> {
-    let known: BTreeSet<&String> = system.sources.keys().collect();
-    let cited: BTreeSet<&String> = system.cited().into_iter().collect();
+pub(crate) fn check_sources<'a>(
+    sources: &'a BTreeMap<String, Source>,
+    cited: impl IntoIterator<Item = &'a String>,
+) -> Result<(), String> {
+    let known: BTreeSet<&String> = sources.keys().collect();
+    let cited: BTreeSet<&String> = cited.into_iter().collect();
     if let Some(missing) = cited.difference(&known).next() {
         return Err(format!("[sources] has no entry {missing}"));
     }

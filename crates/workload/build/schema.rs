@@ -457,7 +457,13 @@ pub(crate) enum Sign {
 pub(crate) struct Reviewed {
     #[serde(default)]
     pub(crate) variables: Vec<String>,
+    /// The files in `catalogue/settings`, without `.toml`.
     pub(crate) settings: Vec<String>,
+    #[serde(default)]
+    pub(crate) passed_on: Vec<String>,
+    /// Such a file for each `GROUP/KIND`.
+    #[serde(default)]
+    pub(crate) resources: BTreeMap<String, String>,
     #[serde(default)]
     pub(crate) commands: Vec<String>,
     #[serde(default)]
@@ -473,6 +479,28 @@ pub(crate) struct Reviewed {
     #[serde(default)]
     pub(crate) needs_fixed_heap: bool,
     pub(crate) sources: Vec<String>,
+}
+
+/// One file in `catalogue/settings`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct KnownSettings {
+    #[serde(default)]
+    pub(crate) prefixes: Vec<String>,
+    pub(crate) known: Vec<Known>,
+    pub(crate) sources: BTreeMap<String, Source>,
+}
+
+/// Settings with the same forms of values.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Known {
+    pub(crate) of: Vec<String>,
+    #[serde(default)]
+    pub(crate) is: Vec<String>,
+    #[serde(default)]
+    pub(crate) each: Vec<String>,
+    pub(crate) source: String,
 }
 
 /// Evidence that the members form one system.

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use crate::glob;
 use crate::shell::Outline;
+pub use entries::items;
 
 /// The files and variables that a container has from `ConfigMaps`.
 #[derive(Debug, Default, Clone)]

@@ -16,7 +16,9 @@ pub(crate) struct SettledFact {
     kind: Option<String>,
     namespace: Option<String>,
     environment: Option<String>,
-    fact: Fact,
+    fact: Option<Fact>,
+    /// A pattern for settings that the owner accepts, instead of `fact`.
+    setting: Option<String>,
     value: Option<u32>,
     reason: String,
     #[serde(skip)]
@@ -26,21 +28,24 @@ pub(crate) struct SettledFact {
 impl SettledFact {
     /// Checks the values that serde does not know. An error has the name of the field.
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
-        let name = self.fact.name();
-        let is_number =
-            counts_losses(self.fact) || matches!(self.fact, Fact::Running | Fact::Tolerated);
+        if self.reason.trim().is_empty() {
+            return Err(("reason", "a fact needs a reason".to_owned()));
+        }
+        let (name, is_number) = match (self.fact, &self.setting) {
+            (Some(fact @ (Fact::Running | Fact::Tolerated)), None) => (fact.name(), true),
+            (Some(fact), None) => (fact.name(), counts_losses(fact)),
+            (None, Some(_)) => ("setting", false),
+            _ => return Err(("name", "an entry needs either fact or setting".to_owned())),
+        };
 
         match self.value {
-            _ if self.reason.trim().is_empty() => {
-                Err(("reason", "a fact needs a reason".to_owned()))
-            }
             None if is_number => {
                 Err(("fact", format!("{name} needs a value: a number of members")))
             }
             Some(_) if !is_number => {
                 Err(("value", format!("{name} is no number, so remove value")))
             }
-            Some(0) if self.fact != Fact::Tolerated => {
+            Some(0) if self.fact != Some(Fact::Tolerated) => {
                 Err(("value", format!("the value of {name} must be at least 1")))
             }
             _ => Ok(()),
@@ -63,9 +68,10 @@ impl SettledFact {
         let reason: Vec<&str> = self.reason.split_whitespace().collect();
         Evidence {
             number: self.value.map(i64::from),
+            setting: self.setting.clone(),
             source: Source::Owner,
             ..Evidence::new(
-                Statement::shown(self.fact, reason.join(" ")),
+                Statement::shown(self.fact.unwrap_or(Fact::Running), reason.join(" ")),
                 self.place.clone(),
             )
         }

@@ -5,6 +5,7 @@ use policy::Disruption::{
 };
 use policy::{Fact, Statement};
 use sources::Place;
+use workload::glob;
 
 use crate::map::row::{Shape, row};
 use crate::model::effect::Effect;
@@ -88,12 +89,20 @@ impl Facts {
     /// Lets the word of the owner replace doubts, risks and worst cases. It does not replace what the manifests prove.
     pub(super) fn settle(&mut self, word: &Evidence) {
         let gives_way = |known: &Evidence| match known.effect {
+            effect if let Some(pattern) = &word.setting => {
+                let name = known
+                    .setting
+                    .as_deref()
+                    .filter(|_| effect == Effect::NotKnown);
+                name.is_some_and(|name| glob::matches(pattern, name))
+            }
             _ if known.fact != word.fact || known.source == Source::NotJudged => false,
             Effect::Survives => counts_losses(known.fact),
             effect => effect <= Effect::AtRisk,
         };
         for (disruption, all) in &mut self.rows {
-            if self.shape.needs(*disruption).contains(&word.fact) || all.iter().any(gives_way) {
+            let is_needed = self.shape.needs(*disruption).contains(&word.fact);
+            if is_needed && word.setting.is_none() || all.iter().any(gives_way) {
                 all.retain(|known| !gives_way(known));
                 all.push(word.clone());
             }

@@ -4,7 +4,7 @@ use policy::cluster::PODS;
 use policy::quorum::majority;
 use policy::{Fact, Statement};
 use workload::controller::Controller;
-use workload::{Node, Path};
+use workload::{Node, Path, catalogue};
 
 use crate::deployment::applied::Applied;
 use crate::model::system::System;
@@ -25,12 +25,16 @@ pub(super) fn statements(system: &System, applied: &Applied) -> Vec<Statement> {
     }
 
     let replicas = Path::fields("spec.replicas");
-    let running = match members {
+    let mut running = match members {
         1 => Statement::number(Fact::Running, 1, "it has 1 member"),
         _ => Statement::number(Fact::Running, members, format!("it has {members} members"))
             .assuming("the cluster has room for all members")
             .assuming("their volumes fail independently"),
     };
+    let known = system.system.and_then(catalogue::system);
+    if known.and_then(catalogue::System::reviewed).is_none() {
+        running = running.assuming("its settings are valid and harmless");
+    }
     statements.push(running.at(replicas));
     statements.extend(votes(system, members).map(|statement| statement.at(replicas)));
 

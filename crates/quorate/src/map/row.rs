@@ -73,7 +73,8 @@ pub(super) fn row(shape: Shape, disruption: Disruption, mut evidence: Vec<Eviden
 
     let doubts = evidence.iter().filter(|known| !known.is_shown());
     let mut causes: Vec<&Evidence> = doubts.chain(&shortage).collect();
-    causes.sort_by_key(|cause| Reverse((cause.effect, rank(&cause.source))));
+    // Any other doubt says more than that a setting is not known.
+    causes.sort_by_key(|it| Reverse((it.effect, rank(&it.source), it.setting.is_none())));
 
     let deciding = causes.first().copied().or_else(|| {
         let fact = *needs.last()?;
@@ -218,6 +219,9 @@ fn offer_to_settle(doubt: &mut Evidence) {
 
     let name = doubt.fact.name();
     doubt.advice = match &*doubt.advice {
+        advice if doubt.setting.is_some() => {
+            format!("{advice}; or accept the setting in quorate.yaml")
+        }
         "" => format!("find it out, and state the fact {name} in quorate.yaml"),
         advice => format!("{advice}; or state the fact {name} in quorate.yaml"),
     };

@@ -19,6 +19,8 @@ pub(crate) struct Evidence {
     pub(crate) advice: String,
     /// The conditions that it rests on.
     pub(crate) assumes: Vec<String>,
+    /// The setting that Quorate does not know; for [`Source::Owner`], a pattern for the settings that the owner accepts.
+    pub(crate) setting: Option<String>,
     pub(crate) source: Source,
     pub(crate) place: Option<Place>,
 }
@@ -61,6 +63,7 @@ impl Evidence {
             reason: statement.reason,
             advice: statement.settle,
             assumes: statement.assumes,
+            setting: statement.setting,
             source: Source::Manifests,
             place,
         }

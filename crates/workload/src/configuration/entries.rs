@@ -43,6 +43,13 @@ pub(crate) fn directives(text: &str) -> Vec<(String, String)> {
         .collect()
 }
 
+/// Returns the items of a value without quotes, with commas between them.
+pub fn items(value: &str) -> String {
+    let items = value.split(|letter: char| letter.is_whitespace() || ",\"'".contains(letter));
+    let items: Vec<&str> = items.filter(|item| !item.is_empty()).collect();
+    items.join(",")
+}
+
 impl<'t> Reader<'t> {
     fn line(&mut self, line: &'t str) {
         let mut rest = line.trim_start();

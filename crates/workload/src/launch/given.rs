@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 use super::start::Way;
 use super::{FileKey, Launch, Place};
-use crate::catalogue::{dotted, suspect};
-use crate::configuration::entries::{directives, entries};
+use crate::catalogue::{self, dotted, words};
+use crate::configuration::items;
 use crate::shell::assignment;
 
 /// The most settings of one container that are returned.
@@ -24,6 +24,9 @@ const EXTENSIONS: [&str; 9] = [
     "yaml",
     "yml",
 ];
+
+/// The flags after which a `key=value` follows.
+const KEY_FLAGS: [&str; 3] = ["-c", "--override", "--setParameter"];
 
 /// A flag, a variable or a key, with its value.
 #[derive(Debug, Clone)]
@@ -42,20 +45,29 @@ pub struct Given<'a> {
 
 impl<'a> Given<'a> {
     fn new(name: &str, value: &str, place: &Place<'a>) -> Self {
-        let items = value.split(|letter: char| letter.is_whitespace() || ",\"'".contains(letter));
-        let items: Vec<&str> = items.filter(|item| !item.is_empty()).collect();
         Self {
             name: name.chars().take(100).collect(),
             words: dotted(name),
-            value: items.join(","),
+            value: items(value),
             is_variable: false,
             place: place.clone(),
         }
     }
 
+    /// Returns the way in which the server gets it.
+    pub fn way(&self) -> catalogue::Way {
+        if self.is_variable {
+            catalogue::Way::Variable
+        } else if self.name.starts_with('-') {
+            catalogue::Way::Flag
+        } else {
+            catalogue::Way::Key
+        }
+    }
+
     /// Returns whether a word of its name is one of these. A word with `*` at its end is a beginning.
     pub fn has_word(&self, wanted: &[&str]) -> bool {
-        suspect::has_word(&self.words, wanted)
+        words::has_word(&self.words, wanted)
     }
 }
 
@@ -160,7 +172,8 @@ impl<'a> Launch<'a> {
 
             // Such variables hold further flags or keys.
             let holders = ["ARGS", "EXTRA", "FLAGS", "OPT"];
-            if holders.iter().any(|part| name.contains(part)) {
+            let is_for_tools = name.contains("CLIENT") || name.contains("SHELL");
+            if holders.iter().any(|part| name.contains(part)) && !is_for_tools {
                 let words: Vec<&str> = value.text.split_whitespace().collect();
                 add_arguments(&words, &value.place, all);
             }
@@ -201,12 +214,11 @@ impl<'a> Launch<'a> {
                     key: key.clone(),
                 }),
             };
-            let read = if starting.has_directives {
-                directives
-            } else {
-                entries
-            };
-            let keys = read(text).into_iter().take(MOST_SETTINGS);
+            let keys = self
+                .system()
+                .into_iter()
+                .flat_map(|it| it.settings_in(text));
+            let keys = keys.take(MOST_SETTINGS);
             all.extend(keys.map(|(name, value)| Given::new(&name, &value, &place)));
         }
     }
@@ -221,18 +233,27 @@ fn is_configuration(path: &str) -> bool {
 fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>) {
     let is_key = |name: &str| assignment(&format!("{}=", name.replace(['.', '-'], "_"))).is_some();
     for (position, word) in words.iter().enumerate().take(MOST_SETTINGS) {
+        if let Some((name, value)) = option_of_java(word) {
+            all.push(Given::new(&name, value, place));
+            continue;
+        }
+        let before = position.checked_sub(1).map_or("", |at| words[at]);
+        let next = words.get(position + 1).copied().unwrap_or_default();
         match word.split_once('=') {
-            Some(("--setParameter" | "--override", inner)) => add_arguments(&[inner], place, all),
-            None if word.contains("://")
-                && position > 0
-                && !words[position - 1].starts_with('-') =>
-            {
+            Some((flag, inner)) if KEY_FLAGS.contains(&flag) && inner.contains('=') => {
+                add_arguments(&[flag, inner], place, all);
+            }
+            Some((name, value)) if before == "--setParameter" => {
+                all.push(Given::new(&format!("setParameter.{name}"), value, place));
+            }
+            None if KEY_FLAGS.contains(word) && next.contains('=') => {}
+            None if word.contains("://") && position > 0 && !before.starts_with('-') => {
                 all.push(Given::new("the command", word, place));
             }
-            Some((name, value)) if !name.starts_with("-X") && is_key(name) => {
+            Some((name, value)) if is_key(name) => {
                 all.push(Given::new(name.trim_start_matches("-D"), value, place));
             }
-            None if word.starts_with('-') && !word.starts_with("-X") => {
+            None if word.starts_with('-') => {
                 let values = words.iter().skip(position + 1).take(4).copied();
                 let values: Vec<&str> = values.take_while(|it| !it.starts_with('-')).collect();
                 all.push(Given::new(word, &values.join(" "), place));
@@ -240,4 +261,22 @@ fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>
             _ => {}
         }
     }
+}
+
+/// Returns the name and the value of an option that has the syntax of Java, such as `-Xmx1g` or `-XX:+UseG1GC`.
+fn option_of_java(word: &str) -> Option<(String, &str)> {
+    if let Some(option) = word.strip_prefix("-XX:") {
+        let switch = option.split_at_checked(1);
+        let (name, value) = match switch {
+            Some((sign @ ("+" | "-"), name)) => (name, sign),
+            _ => option.split_once('=').unwrap_or((option, "")),
+        };
+        return Some((format!("-XX:{name}"), value));
+    }
+
+    let mut sizes = ["-Xmn", "-Xms", "-Xmx", "-Xss"].into_iter();
+    let size = sizes.find_map(|name| Some((name, word.strip_prefix(name)?)));
+    let has_colon = word.starts_with("-X") || word.starts_with("-javaagent");
+    let (name, value) = size.or(has_colon.then(|| word.split_once(':').unwrap_or((word, ""))))?;
+    Some((name.to_owned(), value))
 }

@@ -169,13 +169,15 @@ fn stated_fact() -> Value {
     json!({
         "type": "object",
         "additionalProperties": false,
-        "required": ["name", "fact", "reason"],
+        "required": ["name", "reason"],
+        "oneOf": [{ "required": ["fact"] }, { "required": ["setting"] }],
         "properties": {
             "name": pattern("the name of the system's first object"),
             "kind": pattern("the kind of the system's first object"),
             "namespace": pattern("the namespace"),
             "environment": pattern("the name of the environment"),
             "fact": { "enum": facts, "description": "The fact." },
+            "setting": pattern("settings that Quorate does not know, and that you accept"),
             "value": { "type": "integer", "minimum": 0, "description": "The number of members, if the fact is a number." },
             "reason": { "type": "string", "minLength": 1, "description": "How you know. The map prints it." },
         },

@@ -301,7 +301,7 @@ fn other_range(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) ->
     let pods = subject.review.members().ok()?;
     let (first, last) = (pods.first_ordinal, pods.first_ordinal + pods.replicas - 1);
     let ordinals = all.iter().filter_map(|it| it.ordinal(subject.set));
-    let ranges: Vec<&str> = ordinals.filter(|it| it.contains('~')).collect();
+    let ranges: Vec<&str> = ordinals.filter(|it| it.starts_with('{')).collect();
     // Several pools of one StatefulSet have a range each.
     let is_single = subject
         .given
@@ -340,7 +340,7 @@ fn strangers(subject: &Subject<'_, '_>, given: &Given<'_>, all: &[Address]) -> O
     };
 
     let is_lost = is_list(subject, given)
-        && !given.has_word(&["auto", "providers", "tls"])
+        && !given.has_word(&["auto", "dn", "providers", "tls"])
         && all.iter().all(is_stranger);
     (is_lost).then(|| {
         let reason = format!(

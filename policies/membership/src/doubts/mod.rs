@@ -9,15 +9,19 @@ mod ports;
 mod security;
 mod settings;
 mod start;
+mod unknown;
 mod variables;
 
 use policy::{Review, Statement};
 use workload::catalogue::System;
-use workload::catalogue::suspect::AUXILIARY;
+use workload::catalogue::words::AUXILIARY;
 use workload::launch::{Given, Launch, Traces};
 
 /// The most doubts of one kind about one container.
 const MOST_DOUBTS: usize = 12;
+
+/// The variables with which the commands of probes and hooks find their own server.
+const FOR_CLIENTS: [&str; 3] = ["BAO_ADDR", "CONSUL_HTTP_ADDR", "VAULT_ADDR"];
 
 /// A container that runs a system of the catalogue.
 struct Subject<'s, 'a> {
@@ -73,6 +77,7 @@ pub(crate) fn about<'s, 'a>(
     let kinds = kinds.into_iter();
     kinds
         .flat_map(|doubts| doubts.into_iter().take(MOST_DOUBTS))
+        .chain(unknown::doubts(&subject))
         .collect()
 }
 
@@ -88,15 +93,12 @@ impl<'a> Subject<'_, 'a> {
         object.is_ok_and(|it| it.is_some())
     }
 
-    /// Returns the settings that are meant for the server, and that the catalogue does not call harmless.
-    ///
-    /// The servers of a pod often mount each other's files, so the lists of all count.
+    /// Returns the settings that are meant for the server.
     fn settings(&self) -> impl Iterator<Item = &Given<'a>> {
-        self.given.iter().filter(|given| {
-            let own = self.system.reviewed();
-            let is_meant = !given.is_variable || own.is_none_or(|it| it.has_variable(&given.name));
-            let mut all = self.servers.iter().filter_map(|it| it.system()?.reviewed());
-            is_meant && !all.any(|it| it.is_harmless(&given.words, &given.value))
+        let review = self.system.reviewed();
+        self.given.iter().filter(move |given| {
+            let is_read = review.is_none_or(|it| it.has_variable(&given.name));
+            !given.is_variable || is_read && !FOR_CLIENTS.contains(&given.name.as_str())
         })
     }
 

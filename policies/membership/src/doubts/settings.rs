@@ -1,7 +1,8 @@
-//! Doubts about settings that the catalogue does not know, but whose names suggest that they decide a fact.
+//! Doubts about the sizes and folders in settings: they do not fit the claims or the memory limit of the pod.
 
-use policy::{Disruption, Fact, Statement};
-use workload::catalogue::{dotted, suspect};
+use policy::{Fact, Statement};
+use workload::catalogue::{dotted, words};
+use workload::glob;
 use workload::launch::{Given, is_in};
 use workload::quantity::Quantity;
 
@@ -18,11 +19,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if subject.system.reviewed().is_none() {
         return Vec::new();
     }
-    let systems = subject.servers.iter().filter_map(|server| server.system());
-    let judged: Vec<String> = systems.flat_map(|it| it.judged_settings()).collect();
-    let is_judged = |given: &Given<'_>| suspect::is_judged(&judged, &given.words, &given.value);
-
-    let unknown = subject.settings().filter(|given| !is_judged(given));
+    let folders = subject.settings().filter(|given| is_directory(given));
+    let folders = folders.filter_map(|it| Some(directory(subject, it)?.at_place(&it.place)));
     let sizes = subject.given.iter().filter_map(|given| {
         above_the_claim(subject, given)
             .or_else(|| above_the_memory(subject, given))
@@ -32,18 +30,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         .given
         .iter()
         .filter_map(|given| drive(subject, given));
-    unknown
-        .filter_map(|given| {
-            let statement = if is_directory(given) {
-                directory(subject, given)
-            } else {
-                unknown_value(subject, given)
-            };
-            Some(statement?.at_place(&given.place))
-        })
-        .chain(sizes)
-        .chain(drives)
-        .collect()
+    folders.chain(sizes).chain(drives).collect()
 }
 
 /// Returns the doubt if a setting counts on more gigabytes of the disk than any claim has.
@@ -73,7 +60,7 @@ fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
 
 /// Returns the doubt if a buffer or a cache is as large as the memory limit.
 fn above_the_memory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let size = suspect::buffer_size(&given.words, &given.value)?;
+    let size = words::buffer_size(&given.words, &given.value)?;
     let limits = subject.launch.container().limits().ok()?;
     (size >= limits.get("memory")?.whole()?).then(|| {
         let reason = format!("{} leaves no room in the memory limit", given.name);
@@ -130,26 +117,17 @@ fn drive(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     })
 }
 
-fn unknown_value(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let (about, question) = suspect::may_decide(&given.words, &given.value, subject.has_peers())?;
-    let name = &given.name;
-    let reason = format!("Quorate does not know this value of {name}, which may decide {question}");
-    let statement = Statement::unknown(
-        about.into(),
-        reason,
-        format!("remove {name} if you do not need it"),
-    );
-    // The name does not say in which disruption the setting shows.
-    Some(statement.during(&[Disruption::Always]))
-}
-
 fn is_directory(given: &Given<'_>) -> bool {
     given.has_word(&["*dir", "dirs", "director*", "path"]) && given.value.starts_with(['/', '.'])
 }
 
 /// Returns the doubt if a setting names a folder that is deleted with the pod.
 fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    if given.has_word(&WITHOUT_DATA) || given.value.starts_with('.') {
+    if given.has_word(&WITHOUT_DATA)
+        || given.value.starts_with('.')
+        || glob::matches("*.log", &given.value)
+        || is_judged(subject, given)
+    {
         return None;
     }
 
@@ -160,6 +138,18 @@ fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> 
         );
         Statement::unknown(Fact::Data, reason, "name a folder in the claim")
     })
+}
+
+/// Returns whether `persistent-data` judges the folder of a setting.
+fn is_judged(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
+    let systems = subject.servers.iter().filter_map(|server| server.system());
+    let image = subject.launch.container().image;
+    let mut names = systems.flat_map(|system| {
+        let kept = system.kept().iter().flat_map(|kept| kept.names(image));
+        let topics = system.settings().iter().flat_map(|setting| setting.names);
+        kept.chain(topics.copied())
+    });
+    names.any(|name| given.words.ends_with(&dotted(name.name())))
 }
 
 /// Returns whether a folder is in an `emptyDir`, or in no volume.

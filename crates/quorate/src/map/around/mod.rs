@@ -21,6 +21,7 @@ mod resources;
 mod scaler;
 mod service;
 mod storage;
+mod unknown;
 mod volumes;
 
 use policy::fact::{Fact, Statement};
@@ -34,7 +35,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 18] = [
+const SUBJECTS: [Subject; 19] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -53,6 +54,7 @@ const SUBJECTS: [Subject; 18] = [
     volumes::statements,
     controllers::statements,
     operated::statements,
+    unknown::statements,
 ];
 
 /// Returns the statements about a system, each with the position of the workload that it is about.

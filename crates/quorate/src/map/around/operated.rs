@@ -1,19 +1,15 @@
-//! Settings that a custom resource passes on to its servers, and that the catalogue lists as faults or doubts, or does not know.
+//! Settings that a custom resource passes on to its servers, and that the catalogue lists as faults or doubts.
 //!
 //! It finds them by their names anywhere in `spec`: as keys, as variables, and as lines of a file.
 
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
 use serde_json::Value;
-use workload::catalogue::{self, Sign, System, dotted, suspect};
+use workload::catalogue::{self, Sign};
 use workload::launch::line_in;
-use workload::quantity::Quantity;
 use workload::{configuration, glob};
 
 use crate::map::around::objects::{Around, Object, Workload};
-
-/// The fields in which operators usually take the settings of their servers.
-const PASSED_ON: [&str; 2] = ["config", "parameters"];
 
 const ON: [&str; 4] = ["1", "on", "true", "yes"];
 
@@ -58,56 +54,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             };
             Some(Statement::unknown(Fact::Data, reason, fix).during(during))
         })
-        .chain(passed_on(&resource, system, around.members() > 1))
         .collect()
-}
-
-/// Returns the doubt about the first setting in a map of [`PASSED_ON`] that is suspect, or that fills the largest memory limit or volume.
-fn passed_on(resource: &Object<'_>, system: &System, has_peers: bool) -> Option<Statement> {
-    let review = system.reviewed()?;
-    let bytes = |value: &Value| Quantity::of_value(value).ok()?.whole();
-    let (mut settings, mut limit, mut volume) = (Vec::new(), None, None);
-    let mut open = vec![resource.node.value_at("spec")?];
-    while let Some(value) = open.pop() {
-        open.extend(value.as_array().into_iter().flatten());
-        for (key, inner) in value.as_object().into_iter().flatten() {
-            if PASSED_ON.contains(&key.as_str()) {
-                settings.extend(inner.as_object().into_iter().flatten());
-            } else if key == "limits" {
-                limit = limit.max(bytes(&inner["memory"]));
-            } else if key.to_lowercase().ends_with("storage") {
-                volume = volume.max(bytes(inner)).max(bytes(&inner["size"]));
-            }
-            open.push(inner);
-        }
-    }
-
-    let judged = system.judged_settings();
-    let (name, problem) = settings.into_iter().find_map(|(name, value)| {
-        let value = match value {
-            Value::String(text) => text.clone(),
-            Value::Bool(_) | Value::Number(_) => value.to_string(),
-            _ => return None,
-        };
-        let words = dotted(name);
-        if limit.is_some() && suspect::buffer_size(&words, &value) >= limit {
-            return Some((name, "leaves no room in the memory limit".to_owned()));
-        }
-        if volume.is_some() && suspect::disk_size(&words, &value) >= volume {
-            return Some((name, "leaves no room in the volume".to_owned()));
-        }
-        let is_known =
-            suspect::is_judged(&judged, &words, &value) || review.is_harmless(&words, &value);
-        let (_, question) = suspect::may_decide(&words, &value, has_peers).filter(|_| !is_known)?;
-        Some((name, format!("may decide {question}")))
-    })?;
-
-    let reason = format!("{} sets {name}, which {problem}", resource.spoken());
-    Some(Statement::unknown(
-        Fact::Running,
-        reason,
-        format!("check the value of {name}"),
-    ))
 }
 
 /// Returns the setting that has a sign.

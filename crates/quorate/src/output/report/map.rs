@@ -185,7 +185,10 @@ pub(super) fn fact(known: &Evidence) -> String {
 pub(super) fn conditions(system: &System) -> Vec<(&'static str, String)> {
     let settled = system.settled().into_iter();
     let settled: Vec<String> = settled
-        .map(|word| format!("{} ({})", fact(word), word.reason))
+        .map(|word| match &word.setting {
+            Some(setting) => format!("{setting} is harmless ({})", word.reason),
+            None => format!("{} ({})", fact(word), word.reason),
+        })
         .collect();
 
     let mut lines = vec![
