@@ -17,6 +17,7 @@ use crate::copies;
 use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
 use crate::facts::Doubt;
 use crate::model::{Model, Operator, Summary};
+use crate::pod::named;
 
 const FACTS: &[(Fact, &str)] = &[
     (
@@ -167,12 +168,22 @@ fn unusual(spec: &Node<'_>, instances: i64) -> Result<Vec<Doubt>, FieldError> {
     let needs_all =
         number("minSyncReplicas")?.is_some_and(|least| least > 0 && least >= instances - 1);
     let only_follows = spec.boolean_at("replica.enabled")? == Some(true);
+    let is_refused = number("minSyncReplicas")? > number("maxSyncReplicas")?.or(Some(0))
+        || number("maxSyncReplicas")? >= Some(instances.max(1));
+    let source = spec.string_at("bootstrap.recovery.source")?;
+    let source = source.or(spec.string_at("bootstrap.pg_basebackup.source")?);
+    let lacks_source = match source {
+        Some(name) => named(&spec.get("externalClusters")?, name)?.is_none(),
+        None => false,
+    };
 
     let mut doubts = Vec::new();
     for (holds, field, fact) in [
         (is_late, "failoverDelay", Fact::Tolerated),
         (is_hurried, "startDelay", Fact::Rejoins),
         (needs_all, "minSyncReplicas", Fact::Tolerated),
+        (is_refused, "maxSyncReplicas", Fact::Tolerated),
+        (lacks_source, "bootstrap", Fact::Restarts),
         (only_follows, "replica", Fact::Tolerated),
     ] {
         doubts.extend(holds.then(|| Doubt::unread(spec.path().field(field), &[fact])));

@@ -78,7 +78,7 @@ pub struct Created {
     /// The labels that all members of the ensemble have.
     pub(crate) peers: Value,
     /// The part of the custom resource that describes the object.
-    part: Path,
+    pub part: Path,
     /// Fields of `object`, each with the field of the custom resource that sets it. The first that fits counts.
     fields: Vec<(Path, Path)>,
     /// The fields of `object` that `parent` sets.

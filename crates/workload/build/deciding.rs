@@ -244,6 +244,11 @@ fn reviewed(entry: &Reviewed) -> Code {
     let Reviewed {
         variables,
         passed_on,
+        programs,
+        folders,
+        least_memory,
+        refuses_root,
+        needs_failover,
         paths,
         tools,
         slow_programs,
@@ -260,7 +265,8 @@ fn reviewed(entry: &Reviewed) -> Code {
     let commands = globs(&entry.commands)?;
     Ok(format!(
         "Reviewed {{ variables: &{variables:?}, settings: {settings}, passed_on: &{passed_on:?}, resources: {resources}, \
-         commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+         programs: &{programs:?}, folders: &{folders:?}, least_memory: {least_memory}, refuses_root: {refuses_root}, \
+         needs_failover: {needs_failover}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -454,6 +454,10 @@ pub(crate) enum Sign {
 /// The settings and commands that decide no fact.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is independent of the others"
+)]
 pub(crate) struct Reviewed {
     #[serde(default)]
     pub(crate) variables: Vec<String>,
@@ -464,6 +468,14 @@ pub(crate) struct Reviewed {
     /// Such a file for each `GROUP/KIND`.
     #[serde(default)]
     pub(crate) resources: BTreeMap<String, String>,
+    pub(crate) programs: Vec<String>,
+    #[serde(default)]
+    pub(crate) folders: Vec<String>,
+    pub(crate) least_memory: u32,
+    #[serde(default)]
+    pub(crate) refuses_root: bool,
+    #[serde(default)]
+    pub(crate) needs_failover: bool,
     #[serde(default)]
     pub(crate) commands: Vec<String>,
     #[serde(default)]

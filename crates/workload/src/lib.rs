@@ -23,6 +23,7 @@ pub mod path;
 pub mod quantity;
 pub mod selector;
 pub mod shell;
+pub mod sysctl;
 mod typed;
 
 /// The earlier name.

@@ -46,7 +46,8 @@ pub(crate) fn state(review: &Review<'_>) -> Result<(), RuleError> {
         server.comes_back(&pod);
         if members > 1 {
             server.faults();
-            server.tolerated();
+            let mut systems = launches.iter().filter_map(Launch::system);
+            server.tolerated(systems.any(|it| it.model == Model::Majority));
             // Helpers beside the server, such as a collector of metrics, need no other members.
             if launches.len() == 1
                 || system.model == Model::Majority
@@ -172,9 +173,13 @@ impl Server<'_, '_> {
         Some(lowered(doubt, Effect::Unknown, reason).in_object(Some(object)))
     }
 
-    fn tolerated(&self) {
+    /// `has_voters` is whether a server of the pod votes, such as a Sentinel.
+    fn tolerated(&self, has_voters: bool) {
+        let needs_failover = self.system.reviewed().is_some_and(|it| it.needs_failover);
         for limit in spare::limits(self.launch, &self.traces, self.members, false) {
             let statement = match limit.spare {
+                // Copies to spare do not show that a replica takes over.
+                Some(1..) if needs_failover && !has_voters => continue,
                 Some(spare) if spare > 0 || limit.is_certain => {
                     let during = if limit.knows_zones && spare > 0 {
                         BESIDE_ZONES
@@ -220,10 +225,12 @@ impl Server<'_, '_> {
                 format!("Quorate cannot follow the start of a pod: {reason}"),
                 settle,
             )
+            .during(&[Disruption::Always])
         } else if let Some(map) = self.launch.missing_config_map() {
             let reason =
                 format!("the ConfigMap {map} can change how a pod starts, and is not in the input");
             Statement::unknown(Fact::Rejoins, reason, "add it to the input")
+                .during(&[Disruption::Always])
         } else {
             let reason =
                 "a new pod starts with the same settings, and no script takes it out of the system";

@@ -7,6 +7,10 @@ use crate::glob;
 
 /// The result of going through the settings and the commands of a system.
 #[derive(Debug)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is independent of the others"
+)]
 pub struct Reviewed {
     /// The names of the variables that its servers and their images read; globs.
     pub(super) variables: &'static [&'static str],
@@ -15,6 +19,16 @@ pub struct Reviewed {
     pub passed_on: &'static [&'static str],
     /// The known fields of custom resources, by `GROUP/KIND`.
     pub(super) resources: &'static [(&'static str, &'static KnownSettings)],
+    /// Globs over the paths or the file names of its servers, and of the start scripts of its images.
+    pub programs: &'static [&'static str],
+    /// The folders of its images that no volume may hide.
+    pub folders: &'static [&'static str],
+    /// The mebibytes below which a memory limit causes a doubt.
+    pub least_memory: u32,
+    /// Whether a server refuses to run as root. Its images then have another user.
+    pub refuses_root: bool,
+    /// Whether a replica takes over only if another program promotes it.
+    pub needs_failover: bool,
     /// Globs over commands in lower case.
     pub(super) commands: &'static [&'static str],
     /// The paths that each running member answers, beside those of its known probes; globs.

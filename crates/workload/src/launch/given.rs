@@ -8,7 +8,7 @@ use super::start::Way;
 use super::{FileKey, Launch, Place};
 use crate::catalogue::{self, dotted, words};
 use crate::configuration::items;
-use crate::shell::assignment;
+use crate::shell::{assignment, file_name};
 
 /// The most settings of one container that are returned.
 const MOST_SETTINGS: usize = 2000;
@@ -126,6 +126,20 @@ impl<'a> Launch<'a> {
                 && is_configuration(path)
                 && !path.contains('$')
                 && !all.any(|file| super::is_in(&file.path, path))
+        })
+    }
+
+    /// Returns a path in its command that is in no volume, and the path of a mounted file with the same name.
+    pub fn misplaced_file(&self) -> Option<(&str, &str)> {
+        let words = self.start.servers().flat_map(|call| &call.words);
+        let paths = words.filter_map(|word| word.text.rsplit('=').next());
+        let mut paths = paths.filter(|it| it.starts_with('/') && self.mounts.holding(it).is_none());
+        paths.find_map(|path| {
+            let mut files = self.files().all.iter();
+            let file = files.find(|file| file_name(&file.path) == file_name(path))?;
+            // A script can copy or write it.
+            let is_written = self.start.has_other_calls() || !self.outputs().is_empty();
+            (!is_written).then_some((path, file.path.as_str()))
         })
     }
 

@@ -90,6 +90,23 @@ impl<'a> Launch<'a> {
         self.start.calls.iter().any(|call| is_hidden(call.way))
     }
 
+    /// Returns whether it runs a start script of the image that the catalogue knows.
+    pub fn runs_image_script(&self) -> bool {
+        let mut calls = self.start.calls.iter();
+        calls.any(|call| call.way == Way::ImageScript)
+    }
+
+    /// Returns whether its script ends with a command in the background.
+    pub fn ends_in_background(&self) -> bool {
+        self.start.ends_in_background
+    }
+
+    /// Returns whether its script gives a variable a value, or may do so unseen.
+    pub fn is_assigned(&self, name: &str) -> bool {
+        let start = &self.start;
+        start.assignments.contains_key(name) || start.hidden.is_some() || start.problem.is_some()
+    }
+
     fn hook(&self, hook: Hook) -> Option<Start<'a>> {
         let command = self.container.node.items_at(match hook {
             Hook::PostStart => "lifecycle.postStart.exec.command",

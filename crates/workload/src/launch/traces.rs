@@ -252,11 +252,18 @@ impl<'l, 'a> Traces<'l, 'a> {
                     is_certain: false,
                 })
             }),
-            Sign::Exec(globs) => self.launch.exec(globs),
+            Sign::Exec(globs) => self.launch.exec(globs).or_else(|| {
+                let image = self.launch.container.image;
+                let alike = self.with_preparing().skip(1);
+                let mut alike = alike.filter(|other| other.container.image == image);
+                alike.find_map(|other| other.exec(globs))
+            }),
             Sign::Image(globs) => fits(globs, self.launch.container.image).then(|| self.absence()),
             Sign::ReadOnly(folders) => self.launch.read_only(folders),
             Sign::OpenFile(names) => {
-                let trace = value(names, &|trace| self.launch.is_open_file(trace.first()))?;
+                let is_open = |mode| mode & 0o004 != 0;
+                let mode = |trace: &Trace<'_>| self.launch.file_mode(trace.first());
+                let trace = value(names, &|trace| mode(trace).is_some_and(is_open))?;
                 Some(trace.seen("names a file that every user can read"))
             }
             Sign::All(signs) => {
@@ -336,16 +343,12 @@ impl<'a> Launch<'a> {
         })
     }
 
-    /// Returns whether Kubernetes writes the file with a mode that lets others read it. The default is 0644.
-    fn is_open_file(&self, path: &str) -> bool {
-        let mount = self.mounts.holding(path);
-        let volume = mount.and_then(|mount| self.pod.volume(mount.volume));
-        let source = volume.and_then(|it| it.get("secret").or(it.get("configMap")));
-        source.is_some_and(|source| {
-            let mode = source["items"][0]["mode"].as_i64();
-            let mode = mode.or(source["defaultMode"].as_i64());
-            mode.is_none_or(|mode| mode & 0o004 != 0)
-        })
+    /// Returns the mode of a file from a Secret or a `ConfigMap`. The default is 0644.
+    pub fn file_mode(&self, path: &str) -> Option<i64> {
+        let volume = self.pod.volume(self.mounts.holding(path)?.volume)?;
+        let source = volume.get("secret").or(volume.get("configMap"))?;
+        let mode = source["items"][0]["mode"].as_i64();
+        Some(mode.or(source["defaultMode"].as_i64()).unwrap_or(0o644))
     }
 
     /// Returns the first of these folders to which the container cannot write.

@@ -33,12 +33,15 @@ const SUSPECT_PHRASES: [&str; 8] = [
 
 /// Programs that only handle files and text. `persistent-data` judges what they do to a volume.
 #[rustfmt::skip]
-const LOCAL: [&str; 17] = [
+pub(super) const LOCAL: [&str; 17] = [
     "awk", "chmod", "cp", "envsubst", "find", "jq", "ln", "mv", "openssl", "rm", "rsync", "sed", "sort", "tar", "tee", "touch", "wc",
 ];
 
 /// Programs with which a preStop hook stops the server in the usual way.
 const STOPPING: [&str; 5] = ["kill", "pgrep", "pidof", "pkill", "sync"];
+
+/// Parts of a postStart hook that waits for the server, or may fail.
+const WAITING: [&str; 6] = ["await_", " wait ", "until ", "while ", "||", ".sh"];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let mut doubts = Vec::new();
@@ -131,6 +134,11 @@ fn hooks(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Vec<Statement> {
         let Ok(field) = lifecycle.and_then(|it| it.get(name)) else {
             continue;
         };
+        let script = field
+            .strings_at("exec.command")
+            .unwrap_or_default()
+            .join(" ");
+        let waits = WAITING.iter().any(|it| script.contains(it));
         let is_known = |step: &Step<'_>| {
             // The functions of a script call each other by their arguments, and those of an image have such names.
             let program = step.words.first().map_or("", String::as_str);
@@ -139,12 +147,13 @@ fn hooks(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Vec<Statement> {
                     && !program.contains(['/', '.'])
                     && step.place.file.is_some();
             let stops = is_function || STOPPING.contains(&step.program());
-            is_harmless(subject, step) || hook == Hook::PreStop && stops
+            match hook {
+                Hook::PreStop => stops || is_harmless(subject, step),
+                Hook::PostStart => {
+                    LOCAL.contains(&step.program()) || waits && is_harmless(subject, step)
+                }
+            }
         };
-        let script = field
-            .strings_at("exec.command")
-            .unwrap_or_default()
-            .join(" ");
         let may_fail = hook == Hook::PostStart && script.contains("exit 1");
 
         let steps = launch.steps_of(hook);
@@ -160,7 +169,11 @@ fn hooks(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Vec<Statement> {
             reason,
             "remove the hook if you do not need it",
         );
-        doubts.push(statement.at(field.path()));
+        let during: &[_] = match hook {
+            Hook::PostStart => &[Disruption::Always],
+            Hook::PreStop => &[],
+        };
+        doubts.push(statement.during(during).at(field.path()));
     }
     doubts
 }

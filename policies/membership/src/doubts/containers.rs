@@ -9,6 +9,18 @@ use super::Subject;
 /// Commands that never end.
 const ENDLESS: [&str; 5] = ["sleep inf", "tail -f", "tail -F", "while true", "while :"];
 
+/// Parts of the names of images that run beside a server.
+const HELPERS: [&str; 8] = [
+    "beat",
+    "exporter",
+    "fluent",
+    "promtail",
+    "reloader",
+    "sql-proxy",
+    "telegraf",
+    "vector",
+];
+
 /// Programs that only look up a name. It resolves before any member runs.
 const RESOLVING: [&str; 5] = ["nslookup", "getent", "dig", "host", "ping"];
 
@@ -16,7 +28,9 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let mut doubts = Vec::from_iter(waits_for_members(subject, subject.launch));
     for other in subject.traces.others() {
         let doubt = if other.container().role == Role::Init {
-            never_ends(subject, other).or_else(|| waits_for_members(subject, other))
+            never_ends(subject, other)
+                .or_else(|| waits_for_members(subject, other))
+                .or_else(|| asks_own_pod(other))
         } else {
             ends(other).or_else(|| same_port(subject, other))
         };
@@ -32,12 +46,19 @@ fn command(launch: &Launch<'_>) -> String {
     lists.concat().join(" ")
 }
 
+/// Returns whether the name of an image says that its program keeps running.
+fn is_helper(image: &str) -> bool {
+    let name = image.rsplit('/').next().unwrap_or_default();
+    HELPERS.iter().any(|it| name.contains(it))
+}
+
 fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement> {
     let (container, command) = (init.container(), command(init));
     let can_leave = command.contains("break") || command.contains("exit");
     let is_endless = ENDLESS.iter().any(|it| command.contains(it)) && !can_leave
         || command.is_empty() && container.image == subject.launch.container().image
-        || container.node.value_at("ports").is_some();
+        || container.node.value_at("ports").is_some()
+        || container.node.value_at("command").is_none() && is_helper(container.image);
 
     is_endless.then(|| {
         let reason = format!(
@@ -46,6 +67,23 @@ fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement>
         );
         let settle = "give it restartPolicy: Always if it is a sidecar";
         Statement::unknown(Fact::Running, reason, settle).at(container.node.path())
+    })
+}
+
+/// Returns the doubt if an init container connects to its own pod, in which no server runs yet.
+fn asks_own_pod(init: &Launch<'_>) -> Option<Statement> {
+    let is_loopback = |word: &String| word.contains("localhost") || word.contains("127.0.0.1");
+    let connects = |step: &Step<'_>| {
+        !super::commands::LOCAL.contains(&step.program()) && step.words.iter().any(is_loopback)
+    };
+    let container = init.container();
+    let may_fail = command(init).contains("||") || command(init).contains('\n');
+    (!may_fail && init.steps().iter().any(connects)).then(|| {
+        let reason = format!(
+            "init container {:?} connects to its own pod, but the server starts only after it",
+            container.name
+        );
+        Statement::unknown(Fact::Running, reason, "run it as a Job").at(container.node.path())
     })
 }
 
@@ -125,14 +163,14 @@ fn waits_for_members(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Option<S
         "container"
     };
     let reason = format!(
-        "{kind} {:?} seems to wait for {}, which does not answer after a full stop",
+        "{kind} {:?} seems to wait for {}, which answers neither at the first start nor after a full stop",
         container.name, subject.set
     );
     let statement =
         Statement::unknown(Fact::Restarts, reason, "let the server wait for the others");
     Some(
         statement
-            .during(&[Disruption::FullRestart])
+            .during(&[Disruption::Always])
             .at(container.node.path()),
     )
 }

@@ -5,11 +5,14 @@
 mod addresses;
 mod commands;
 mod containers;
+mod identity;
 mod ports;
+mod programs;
 mod security;
 mod settings;
 mod start;
 mod unknown;
+mod users;
 mod variables;
 
 use policy::{Review, Statement};
@@ -73,6 +76,9 @@ pub(crate) fn about<'s, 'a>(
         commands::doubts(&subject),
         containers::doubts(&subject),
         settings::doubts(&subject),
+        identity::doubts(&subject),
+        programs::doubts(&subject),
+        users::doubts(&subject),
     ];
     let kinds = kinds.into_iter();
     kinds

@@ -30,6 +30,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         not_for_members(subject, &opened),
         switched_off(subject),
         other_scheme(subject),
+        opened_twice(subject),
     ];
     doubts.into_iter().flatten().collect()
 }
@@ -81,6 +82,27 @@ fn moved(
     );
     let settle = "use the same ports in the settings and in the container";
     Some(Statement::unknown(Fact::Running, reason, settle).at_place(&given.place))
+}
+
+/// Returns the doubt if a console or the metrics have a port that another setting opens, or that the members use.
+fn opened_twice(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let opens = |it: &&Given<'_>| it.has_word(&["address", "listen*", "port"]);
+    let ports = |given: &Given<'_>| -> Vec<i32> {
+        let all = addresses(subject, &given.value).into_iter();
+        let all = all.filter_map(|it| it.port).chain(given.value.parse().ok());
+        all.filter(|port| *port > 1024).collect()
+    };
+    let settings = subject.settings().filter(opens).take(64);
+    let (auxiliary, main): (Vec<_>, Vec<_>) = settings.partition(|it| it.has_word(&AUXILIARY));
+    let usual = subject.system.peer_ports.iter().copied().map(i32::from);
+    let taken: BTreeSet<i32> = main.into_iter().flat_map(ports).chain(usual).collect();
+
+    auxiliary.into_iter().find_map(|given| {
+        let port = ports(given).into_iter().find(|it| taken.contains(it))?;
+        let reason = format!("{} has port {port}, which the server also uses", given.name);
+        let statement = Statement::unknown(Fact::Running, reason, "give it another port");
+        Some(statement.at_place(&given.place))
+    })
 }
 
 /// Returns the doubt if the address of a member has a port that nothing else names.

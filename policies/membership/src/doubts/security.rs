@@ -10,6 +10,12 @@ use super::addresses::addresses;
 /// Folders with certificates that a container has without a volume.
 const PROVIDED: [&str; 4] = ["/etc/ssl", "/etc/pki", "/var/run/secrets", "/run/secrets"];
 
+/// The words of settings for a file that the server must be able to read.
+#[rustfmt::skip]
+const READ: [&str; 12] = [
+    "aclfile", "ca", "cacertfile", "cert*", "definitions", "javaagent", "key", "keyfile", "keystore", "login", "password", "truststore",
+];
+
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if subject.system.reviewed().is_none() {
         return Vec::new();
@@ -23,19 +29,13 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     all.collect()
 }
 
-/// Returns the doubt if a certificate or a key is in no volume.
+/// Returns the doubt if a file such as a certificate is in no volume.
 fn not_mounted(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let is_file = given.value.starts_with('/')
-        && given.has_word(&[
-            "ca",
-            "cert*",
-            "key",
-            "keyfile",
-            "keystore",
-            "truststore",
-            "aclfile",
-        ])
-        && !PROVIDED.iter().any(|folder| is_in(&given.value, folder));
+    // An agent of Java has its options after the path.
+    let path = given.value.split(['=', ',']).next()?;
+    let is_file = path.starts_with('/')
+        && (given.has_word(&READ) || given.words == "include")
+        && !PROVIDED.iter().any(|folder| is_in(path, folder));
     let mounts = subject
         .launch
         .container()
@@ -44,7 +44,7 @@ fn not_mounted(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement
         .ok()?;
     let is_mounted = mounts.iter().any(|it| {
         it.text_at("mountPath")
-            .is_ok_and(|path| is_in(&given.value, path.trim_end_matches('/')))
+            .is_ok_and(|folder| is_in(path, folder.trim_end_matches('/')))
     });
     // A script can write the file.
     let is_written =

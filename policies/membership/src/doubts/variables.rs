@@ -4,6 +4,7 @@ use policy::{Fact, Statement};
 use workload::launch::Given;
 
 use super::Subject;
+use super::identity::references;
 
 /// The endings of the names of settings that all members must share.
 const SHARED: [&str; 9] = [
@@ -23,6 +24,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         let statement = differs(subject, given)
             .or_else(|| unexpanded(subject, given))
             .or_else(|| undeclared(subject, given))
+            .or_else(|| unset_in_script(subject, given))
             .or_else(|| other_name(subject, given))
             .or_else(|| set_twice(subject, given))?;
         Some(statement.at_place(&given.place))
@@ -109,6 +111,28 @@ fn undeclared(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
         );
         Statement::unknown(Fact::Running, reason, format!("declare {name} in env"))
     })
+}
+
+/// Returns the doubt if a script gives a flag a variable that nothing sets.
+fn unset_in_script(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let launch = subject.launch;
+    let has_default = given.value.contains(":-");
+    let has_more = launch.container().node.value_at("envFrom").is_some();
+    if !given.name.starts_with('-') || has_default || has_more {
+        return None;
+    }
+
+    let name = references(&given.value).into_iter().find(|name| {
+        let is_variable = name.contains('_') && *name == name.to_uppercase();
+        // The kubelet adds variables for each Service.
+        is_variable
+            && !name.contains("_SERVICE_")
+            && !launch.has_variable(|it| it == *name)
+            && !launch.is_assigned(name)
+    })?;
+    let reason = format!("{} refers to {name}, which nothing sets", given.name);
+    let settle = format!("declare {name} in env");
+    Some(Statement::unknown(Fact::Running, reason, settle))
 }
 
 /// Returns the doubt if a directive such as `KEY monitor NAME …` declares a name, and another one with that key uses a different name.

@@ -4,6 +4,7 @@ use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
+use workload::sysctl::SAFE;
 
 use crate::controls::Scope;
 use crate::pod::Context;
@@ -16,24 +17,6 @@ pub(crate) const RULE: Rule<NonRoot> = Rule {
     page: include_str!("sysctl.md"),
     check,
 };
-
-/// `sysctlsAllowedV1Dot37` in `check_sysctls.go`.
-const SAFE: [&str; 14] = [
-    "kernel.shm_rmid_forced",
-    "net.ipv4.ip_local_port_range",
-    "net.ipv4.ip_unprivileged_port_start",
-    "net.ipv4.tcp_syncookies",
-    "net.ipv4.ping_group_range",
-    "net.ipv4.ip_local_reserved_ports",
-    "net.ipv4.tcp_keepalive_time",
-    "net.ipv4.tcp_fin_timeout",
-    "net.ipv4.tcp_keepalive_intvl",
-    "net.ipv4.tcp_keepalive_probes",
-    "net.ipv4.tcp_rmem",
-    "net.ipv4.tcp_wmem",
-    "net.ipv4.tcp_slow_start_after_idle",
-    "net.ipv4.tcp_notsent_lowat",
-];
 
 #[derive(Serialize)]
 struct Sysctl<'a> {

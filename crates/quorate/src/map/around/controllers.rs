@@ -43,6 +43,8 @@ const TIMERS: [&str; 4] = [
     "janitor/expires",
 ];
 
+const INBOUND_POLICY: &str = "config.linkerd.io/default-inbound-policy";
+
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     let acting = around.once("acting resources", workload.namespace, || {
         acting(around, workload.namespace)
@@ -62,7 +64,11 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             );
             statement.in_object(Some(object.identity.clone()))
         });
-    by_resource.into_iter().chain(timer(workload)).collect()
+    by_resource
+        .into_iter()
+        .chain(timer(workload))
+        .chain(closed_by_mesh(workload))
+        .collect()
 }
 
 /// Returns the custom resources of a namespace that may act on pods.
@@ -100,7 +106,12 @@ fn is_about(object: &Node<'_>, workload: &Workload<'_>) -> bool {
         })
     };
     let names_it = |field| object.text_at(field) == Ok(workload.object.name());
-    TARGETS.into_iter().any(names_it) || SELECTORS.into_iter().any(selects)
+    // Without a selector, it applies to the whole namespace.
+    let is_for_all = object.text_at("kind") == Ok("AuthorizationPolicy")
+        && ["spec.selector", "spec.targetRef", "spec.targetRefs"]
+            .iter()
+            .all(|it| object.value_at(it).is_none());
+    is_for_all || TARGETS.into_iter().any(names_it) || SELECTORS.into_iter().any(selects)
 }
 
 fn timer(workload: &Workload<'_>) -> Option<Statement> {
@@ -115,4 +126,22 @@ fn timer(workload: &Workload<'_>) -> Option<Statement> {
             .during(&[Disruption::Always])
             .at(annotations.path().key(key)),
     )
+}
+
+/// Source: <https://linkerd.io/2/reference/authorization-policy/>.
+fn closed_by_mesh(workload: &Workload<'_>) -> Option<Statement> {
+    let annotations = workload
+        .object
+        .node
+        .dig("spec.template.metadata.annotations");
+    let policy = annotations.ok()?.entry(INBOUND_POLICY).ok()?;
+    (policy.string().ok()?? == "deny").then(|| {
+        let reason = "Linkerd denies all traffic to the members that no other object allows";
+        Statement::unknown(
+            Fact::Running,
+            reason,
+            "check that members and clients have access",
+        )
+        .at(policy.path())
+    })
 }

@@ -1,10 +1,11 @@
-//! The annotations by which Helm, Argo CD or Flux delete an object and create it again, instead of updating it.
+//! The annotations by which Helm, Argo CD, Flux or kapp delete an object and create it again, or do not create it at all.
 //!
 //! Sources: <https://helm.sh/docs/topics/charts_hooks/>, and the pages about Helm, sync phases and sync options of
 //! <https://argo-cd.readthedocs.io/en/stable/user-guide/>.
 
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
+use workload::selector::{Answer, Selector};
 use workload::{FieldError, Path};
 
 use crate::map::around::objects::{Around, Object, Workload};
@@ -12,6 +13,7 @@ use crate::map::around::objects::{Around, Object, Workload};
 const HELM_HOOK: &str = "helm.sh/hook";
 const ARGO_HOOK: &str = "argocd.argoproj.io/hook";
 const ARGO_OPTIONS: &str = "argocd.argoproj.io/sync-options";
+const KAPP_STRATEGY: &str = "kapp.k14s.io/update-strategy";
 const FLUX_FORCE: &str = "kustomize.toolkit.fluxcd.io/force";
 
 /// An annotation that makes a deployer delete its object.
@@ -32,6 +34,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let mut statements = of_object(&written, "all members stop at once");
 
     statements.extend(of_application(around, workload));
+    statements.extend(not_installed(around, workload));
 
     for volume in workload.pod.items_at("volumes").unwrap_or_default() {
         let name = volume
@@ -42,6 +45,49 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         }
     }
     statements
+}
+
+/// Returns the doubt if the budget or a Service of the workload is a hook that no installation runs.
+fn not_installed(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let is_skipped = |object: &Object<'_>| {
+        let hooks = object
+            .node
+            .value_at("metadata.annotations")
+            .unwrap_or_default();
+        let mut hooks = [HELM_HOOK, ARGO_HOOK]
+            .into_iter()
+            .filter_map(|it| hooks[it].as_str());
+        hooks.any(|hook| {
+            ["test", "test-success", "pre-delete", "post-delete", "Skip"].contains(&hook)
+        })
+    };
+    let skipped = around.once("skipped hooks", workload.namespace, || {
+        let kinds = [("policy/v1", "PodDisruptionBudget"), ("v1", "Service")].into_iter();
+        let all = kinds.flat_map(|(version, kind)| around.list(version, kind, workload.namespace));
+        all.filter(is_skipped).collect()
+    });
+    let selects =
+        |object: &&Object<'_>| {
+            let selector = object.node.dig("spec.selector").and_then(|it| {
+                match object.identity.kind.as_str() {
+                    "Service" => Selector::read_map(&it),
+                    _ => Selector::read(&it),
+                }
+            });
+            selector.is_ok_and(|it| it.matches(&workload.labels) == Answer::Yes)
+        };
+    let object = skipped.iter().find(selects)?;
+
+    let reason = format!(
+        "{} is a hook that an installation does not create",
+        object.spoken()
+    );
+    let statement = Statement::unknown(Fact::Running, reason, "remove the annotation for the hook");
+    Some(
+        statement
+            .in_object(Some(object.identity.clone()))
+            .at(Path::fields("metadata.annotations")),
+    )
 }
 
 /// Returns the doubt if an Application replaces all objects of the namespace by force. It may deploy only others there.
@@ -120,6 +166,8 @@ fn deletion(object: &Object<'_>) -> Result<Option<Deletion>, FieldError> {
 
     let (annotation, cause, is_certain) = if is_forced && has(ARGO_OPTIONS, &["Replace=true"])? {
         (ARGO_OPTIONS, "by Argo CD at each sync", true)
+    } else if has(KAPP_STRATEGY, &["always-replace"])? {
+        (KAPP_STRATEGY, "by kapp at each update", true)
     } else if has(ARGO_HOOK, &["PreSync", "Sync", "PostSync"])? && !is_kept {
         (
             ARGO_HOOK,

@@ -20,15 +20,14 @@ struct Usage {
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     let of_range = |range: &Object<'_>| {
         range.states(Fact::Running, || {
-            if workload.created.is_some() {
-                return Ok(Some(workload.assumed_to_pass(around, range)));
-            }
             for item in range.node.items_at("spec.limits")? {
                 if let Some(statement) = refusal(range, &item, workload)? {
                     return Ok(Some(statement));
                 }
             }
-            Ok(None)
+            Ok(workload
+                .created
+                .map(|_| workload.assumed_to_pass(around, range)))
         })
     };
     let ranges = around.list("v1", "LimitRange", workload.namespace);
@@ -51,7 +50,12 @@ fn refusal(
         {
             let node = bounds.entry(resource)?;
             let bound = resources::amount(&node)?.unwrap_or(0);
-            let mut usages = usages(kind, resource, workload).into_iter();
+            // The pods of an operator do not have the defaults of the range yet.
+            let is_known =
+                |it: &Usage| workload.created.is_none() || it.request.and(it.limit).is_some();
+            let mut usages = usages(kind, resource, workload)
+                .into_iter()
+                .filter(is_known);
             let Some(Usage { owner, .. }) = usages.find(|usage| usage.violates(field, bound))
             else {
                 continue;
@@ -73,26 +77,24 @@ fn refusal(
 /// Returns what an item of this `type` compares with its bounds.
 fn usages(kind: &str, resource: &str, workload: &Workload<'_>) -> Vec<Usage> {
     match kind {
-        "Container" => workload
-            .containers
-            .iter()
-            .map(|container| Usage {
-                owner: format!("the container {}", container.name),
-                request: resources::own(&container.node, "requests", resource),
-                limit: resources::own(&container.node, "limits", resource),
+        "Container" => resources::containers(workload)
+            .into_iter()
+            .map(|(owner, container)| Usage {
+                owner,
+                request: resources::own(&container, "requests", resource),
+                limit: resources::own(&container, "limits", resource),
             })
             .collect::<Vec<_>>(),
-        "Pod" => vec![Usage {
+        // An operator can add containers.
+        "Pod" if workload.created.is_none() => vec![Usage {
             owner: "the pod".to_owned(),
             request: resources::of_pod(workload, "requests", resource),
             limit: resources::of_pod(workload, "limits", resource),
         }],
         "PersistentVolumeClaim" => {
-            let claims = resources::claim_templates(workload);
             // Both bounds are about the request of a claim.
-            let sizes = claims
-                .iter()
-                .map(|claim| resources::own(claim, "requests", resource));
+            let claims = resources::claims(workload).into_iter();
+            let sizes = claims.map(|claim| claim.size.filter(|_| resource == "storage"));
             sizes
                 .map(|size| Usage {
                     owner: "a claim".to_owned(),

@@ -17,6 +17,7 @@ mod placement;
 mod pod;
 mod pod_security;
 mod quota;
+mod requested;
 mod resources;
 mod scaler;
 mod service;

@@ -56,6 +56,8 @@ pub(super) struct Workload<'a> {
     pub(super) ports: Vec<Port<'a>>,
     /// The model of an operator that it comes from. A model has no resources, ports or claims, and may lack labels.
     pub(super) created: Option<&'a Created>,
+    /// The part of the custom resource that describes it.
+    pub(super) part: Option<Node<'a>>,
 }
 
 impl<'a> Around<'a> {
@@ -212,6 +214,8 @@ impl<'a> Workload<'a> {
             ports.extend(container.ports()?);
         }
         let namespace = object.identity.namespace.as_deref();
+        let created = applied.created.get(position).map(|(_, created)| created);
+        let resource = Node::root(applied.value(applied.created.source(position)));
         Ok(Some(Self {
             position,
             object,
@@ -221,7 +225,8 @@ impl<'a> Workload<'a> {
             pod,
             containers,
             ports,
-            created: applied.created.get(position).map(|(_, created)| created),
+            created,
+            part: created.and_then(|it| resource.follow(it.part).ok()),
         }))
     }
 

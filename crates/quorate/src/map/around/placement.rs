@@ -2,9 +2,19 @@
 
 use anti_affinity::capacity::{self, Topology};
 use policy::fact::{Fact, Statement};
+use workload::selector::{Answer, Selector};
 
 use crate::map::around::objects::{Around, Workload, unreadable};
 use crate::map::around::storage;
+
+/// Labels that usually have the same value on all nodes.
+const SHARED: [&str; 4] = [
+    "kubernetes.io/arch",
+    "kubernetes.io/os",
+    "node.kubernetes.io/instance-type",
+    "topology.kubernetes.io/region",
+];
+const USUAL_ZONES: i64 = 3;
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     // The required term of such a model stands for a preference, which leaves no pod Pending.
@@ -18,11 +28,44 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         zones_of_volumes: storage::zones(around, workload),
     };
     match capacity::shortage(&workload.object.node, workload.namespace, topology) {
-        Ok(None) => Vec::new(),
+        Ok(None) => Vec::from_iter(few_domains(around, workload)),
         Ok(Some(shortage)) => {
             let statement = around.only(shortage.placed, workload, shortage.reason);
             vec![statement.improved_by(shortage.fix).at(shortage.path)]
         }
         Err(error) => vec![unreadable(Fact::Running, &error)],
     }
+}
+
+/// Returns the doubt if the members need more values of a label than the nodes of a usual cluster have.
+fn few_domains(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let pod = &workload.pod;
+    let terms = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+    let terms = pod.items_at(terms).ok()?.into_iter();
+    let terms = terms.map(|term| (term, workload.replicas));
+    let constraints = pod.items_at("topologySpreadConstraints").ok()?.into_iter();
+    let constraints =
+        constraints.filter_map(|it| Some((it, it.int32_at("minDomains").ok()??.into())));
+
+    terms.chain(constraints).find_map(|(rule, needed)| {
+        let key = rule.text_at("topologyKey").ok()?;
+        let usual = match key {
+            _ if SHARED.contains(&key) => 1,
+            _ if key.ends_with("/zone") && around.size.zones.is_none() => USUAL_ZONES,
+            _ => return None,
+        };
+        let selector = Selector::read(&rule.get("labelSelector").ok()?).ok()?;
+        (needed.min(workload.replicas) > usual && selector.matches(&workload.labels) == Answer::Yes)
+            .then(|| {
+                let reason = format!(
+                    "the members need {needed} values of {key}, and most clusters have {usual}"
+                );
+                let settle = if usual == 1 {
+                    "use the key kubernetes.io/hostname"
+                } else {
+                    "set zones in quorate.yaml"
+                };
+                Statement::unknown(Fact::Running, reason, settle).at(rule.path())
+            })
+    })
 }

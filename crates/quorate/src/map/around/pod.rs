@@ -7,14 +7,15 @@ use policy::fact::{Fact, Statement};
 use workload::container::Role;
 use workload::{FieldError, Node};
 
-use crate::map::around::objects::{Around, Workload};
+use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::requested;
 use crate::map::around::resources::{self, Amount, ONE};
 
 const MEBIBYTE: Amount = ONE << 20;
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    if workload.created.is_some() {
-        return Vec::new();
+    if let Some(part) = &workload.part {
+        return of_operator(around, workload, part);
     }
     workload.object.states(Fact::Running, || {
         let mut all = vec![
@@ -25,6 +26,8 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             unknown_volume(workload)?,
             finalizer(workload)?,
             misnamed(around, workload)?,
+            sysctls(&workload.pod)?,
+            file_modes(&workload.pod)?,
         ];
         if around.members() > 1 {
             all.push(names(workload)?);
@@ -34,6 +37,67 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         }
         Ok(all.into_iter().flatten())
     })
+}
+
+/// Returns the doubts about the fields that an operator copies from a part of its custom resource into the pods.
+fn of_operator(around: &Around<'_>, workload: &Workload<'_>, part: &Node<'_>) -> Vec<Statement> {
+    let applied = around.applied;
+    let resource = Object::at(applied, applied.created.source(workload.position));
+    resource.states(Fact::Running, || {
+        let mut all = Vec::from_iter(requested::server(part).and_then(|it| above_the_limit(&it)));
+        let pods = ["affinity", "template.pod", "podTemplate.spec"].map(|it| part.dig(it).ok());
+        for pod in pods
+            .iter()
+            .flatten()
+            .chain([part])
+            .filter(|_| around.members() > 1)
+        {
+            all.extend(tolerations(pod).ok().flatten());
+        }
+        Ok(all)
+    })
+}
+
+fn above_the_limit(server: &Node<'_>) -> Option<Statement> {
+    let resource = ["cpu", "memory"].into_iter().find(|resource| {
+        let limit = resources::own(server, "limits", resource);
+        limit.is_some() && resources::own(server, "requests", resource) > limit
+    })?;
+    let reason = format!(
+        "the request for {resource} is above its limit, so the API server may refuse the pods"
+    );
+    let statement = Statement::unknown(Fact::Running, reason, "raise the limit");
+    Some(statement.at(server.path().field("resources")))
+}
+
+fn sysctls(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    for sysctl in pod.items_at("securityContext.sysctls")? {
+        let name = sysctl.text_at("name")?;
+        if !workload::sysctl::SAFE.contains(&name) {
+            let reason =
+                format!("the kubelet refuses the sysctl {name}, unless its node allows it");
+            let statement = Statement::unknown(Fact::Running, reason, "remove the sysctl");
+            return Ok(Some(statement.at(sysctl.path())));
+        }
+    }
+    Ok(None)
+}
+
+/// Source: `validateSecretVolumeSource` and `validateConfigMapVolumeSource` in `pkg/apis/core/validation`.
+fn file_modes(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    for volume in pod.items_at("volumes")? {
+        for field in ["configMap.defaultMode", "secret.defaultMode"] {
+            let mode = volume.dig(field)?;
+            if let Some(number @ 0o1000..) = mode.int64()? {
+                let reason = format!("the API server refuses the mode {number}, which is decimal");
+                let fix = "write the mode with a leading 0, such as 0644";
+                return Ok(Some(
+                    Statement::refuted(Fact::Running, reason, fix).at(mode.path()),
+                ));
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// Source: `ValidateStatefulSetSpec` and `ValidatePodTemplateSpecForReplicaSet` in `pkg/apis/apps/validation`.
@@ -48,7 +112,7 @@ fn deadline(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
 
 fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
     for (field, fact, effect) in [
-        ("schedulingGates", Fact::Rejoins, "is scheduled"),
+        ("schedulingGates", Fact::Running, "is scheduled"),
         ("readinessGates", Fact::Readiness, "is ready"),
     ] {
         if let Some(gate) = pod.items_at(field)?.first() {
@@ -158,7 +222,7 @@ fn never_pulled(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError
         if policy.string()? == Some("Never") {
             let reason =
                 "with imagePullPolicy: Never, a pod starts only on a node that has the image";
-            let statement = Statement::unknown(Fact::Rejoins, reason, "use IfNotPresent");
+            let statement = Statement::unknown(Fact::Running, reason, "use IfNotPresent");
             return Ok(Some(statement.at(policy.path())));
         }
     }
@@ -168,22 +232,29 @@ fn never_pulled(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError
 /// Returns the doubt about an amount that looks like a wrong unit, or that leaves no room for the heap or the cache of a server.
 fn without_room(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
     let system = around.system.system.and_then(workload::catalogue::system);
-    let system = system.filter(|system| !system.heap().is_empty());
-    // Its helpers can have the same image.
+    let least = system.map_or(0, |system| match system.reviewed() {
+        Some(review) => review.least_memory,
+        None if system.heap().is_empty() => 0,
+        None => 256,
+    });
+    // Its helpers can have the same image, or a similar one.
     let server = workload.containers.iter().find(|container| {
-        container.role == Role::Regular && system.is_some_and(|it| it.is_named_by(container.image))
+        container.role == Role::Regular
+            && !container.image.contains("exporter")
+            && system.is_some_and(|it| it.is_named_by(container.image))
     });
 
     workload.containers.iter().find_map(|container| {
-        let has_heap = server.is_some_and(|server| server.name == container.name);
+        let is_server = server.is_some_and(|server| server.name == container.name);
+        let least = if is_server { least } else { 0 };
         let bounds = [
             (
                 "memory",
-                if has_heap { 256 } else { 8 } * MEBIBYTE,
+                Amount::from(least.max(8)) * MEBIBYTE,
                 MEBIBYTE << 20,
             ),
             ("ephemeral-storage", 8 * MEBIBYTE, MEBIBYTE << 24),
-            ("cpu", if has_heap { 50 } else { 0 }, 200 * ONE),
+            ("cpu", if least >= 256 { 50 } else { 0 }, 200 * ONE),
         ];
         let (resource, ..) = bounds.into_iter().find(|(resource, least, most)| {
             let amount = |list| resources::own(&container.node, list, resource);

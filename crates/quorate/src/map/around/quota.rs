@@ -65,16 +65,15 @@ impl Limit<'_> {
     fn missing_field(&self, workload: &Workload<'_>) -> Option<Statement> {
         let (list, name) = self.field();
         let has_pod_level = workload.pod.value_at("resources").is_some();
-        if !["cpu", "memory"].contains(&name) || has_pod_level || workload.created.is_some() {
+        if !["cpu", "memory"].contains(&name) || has_pod_level {
             return None;
         }
 
-        let mut containers = workload.containers.iter();
-        let container = containers.find(|it| resources::own(&it.node, list, name).is_none())?;
+        let mut containers = resources::containers(workload).into_iter();
+        let (owner, _) = containers.find(|(_, it)| resources::own(it, list, name).is_none())?;
         let reason = format!(
-            "{} refuses pods without {list}.{name}, and the container {} has none",
+            "{} refuses pods without {list}.{name}, and {owner} has none",
             self.quota.spoken(),
-            container.name
         );
         let settle = format!(
             "set resources.{list}.{name}, or add the LimitRange that supplies it to the input"
@@ -127,18 +126,13 @@ impl Limit<'_> {
             Some((class, resource)) => (Some(class), resource),
             None => (None, self.resource),
         };
-        let is_counted = |claim: &Node<'_>| {
-            class.is_none_or(|class| claim.text_at("storageClassName") == Ok(class))
-        };
-        let claims = resources::claim_templates(workload).into_iter();
-        let claims = claims.filter(is_counted);
+        let claims = resources::claims(workload).into_iter();
+        let claims = claims.filter(|claim| class.is_none() || claim.class == class);
 
         match resource {
             "pods" | "count/pods" => ONE,
             "persistentvolumeclaims" | "count/persistentvolumeclaims" => claims.map(|_| ONE).sum(),
-            "requests.storage" => claims
-                .filter_map(|claim| resources::own(&claim, "requests", "storage"))
-                .sum(),
+            "requests.storage" => claims.filter_map(|claim| claim.size).sum(),
             _ => {
                 let (list, name) = self.field();
                 resources::of_pod(workload, list, name).unwrap_or(0)

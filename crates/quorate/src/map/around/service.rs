@@ -12,6 +12,8 @@ use crate::map::around::objects::{Around, Object, Workload};
 /// The fault of a Service, and the change that removes it.
 type Doubt = (&'static str, &'static str);
 
+const MOST_NAMESPACES: usize = 16;
+
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     // The model of an operator lacks labels and ports.
     if workload.created.is_some() {
@@ -37,7 +39,34 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let own = services
         .iter()
         .filter(|service| !is_for_others(service, workload));
-    own.filter_map(of_service).collect()
+    own.filter_map(of_service)
+        .chain(elsewhere(around, workload))
+        .collect()
+}
+
+/// Returns the doubt if only another namespace has the Service of the members.
+fn elsewhere(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
+    let name = workload.object.node.string_at("spec.serviceName").ok()??;
+    let find = |namespace: &str| around.find("v1", "Service", namespace, name);
+    if around.members() < 2 || find(workload.namespace).is_some() {
+        return None;
+    }
+
+    let is_unused = |namespace: &&String| {
+        around
+            .find("apps/v1", "StatefulSet", namespace, workload.object.name())
+            .is_none()
+    };
+    let namespaces = around.applied.namespaces.keys();
+    // In a large input, the search would be slow, and the name may belong to something else.
+    let few = (namespaces.len() <= MOST_NAMESPACES).then_some(namespaces)?;
+    let service = few.filter(is_unused).find_map(|it| find(it))?;
+    let reason = format!(
+        "{} is in another namespace, so the pods have no names",
+        service.spoken()
+    );
+    let statement = Statement::unknown(Fact::Running, reason, "use the same namespace in both");
+    Some(statement.in_object(Some(service.identity.clone())))
 }
 
 /// Returns whether neither the name nor the selector of a Service fits the workload. This quick test rules out most Services.

@@ -7,6 +7,7 @@ use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::requested::Claim;
 use crate::map::around::resources;
 
 const API_VERSION: &str = "storage.k8s.io/v1";
@@ -60,13 +61,13 @@ pub(super) fn zones(around: &Around<'_>, workload: &Workload<'_>) -> Option<i64>
 
 /// Returns the classes in the input that the claims of a workload name or get by default.
 fn classes<'a>(around: &Around<'a>, workload: &Workload<'a>) -> Vec<Object<'a>> {
-    let mut claims = resources::claim_templates(workload);
+    let mut claims = resources::claims(workload);
     for volume in workload.pod.items_at("volumes").unwrap_or_default() {
         let name = volume
             .text_at("persistentVolumeClaim.claimName")
             .unwrap_or_default();
         let claim = around.find("v1", "PersistentVolumeClaim", workload.namespace, name);
-        claims.extend(claim.and_then(|claim| claim.node.get("spec").ok()));
+        claims.extend(claim.and_then(|claim| Some(Claim::of_spec(&claim.node.get("spec").ok()?))));
     }
 
     let is_used = |class: &Object<'_>| {
@@ -74,10 +75,7 @@ fn classes<'a>(around: &Around<'a>, workload: &Workload<'a>) -> Vec<Object<'a>> 
         let is_default = annotations.is_some_and(|it| it[IS_DEFAULT] == "true");
         claims
             .iter()
-            .any(|claim| match claim.string_at("storageClassName") {
-                Ok(Some(name)) => name == class.name(),
-                _ => is_default,
-            })
+            .any(|claim| claim.class.map_or(is_default, |name| name == class.name()))
     };
     let mut classes = around.list(API_VERSION, "StorageClass", "");
     classes.retain(is_used);
