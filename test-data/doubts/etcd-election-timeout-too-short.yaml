@@ -1,9 +1,7 @@
 # The server refuses a timeout below five heartbeats.
-# verdict: etcd nodeFails,podReplaced,drain,update unknown
-# says: Quorate does not know this value of --heartbeat-interval
+# verdict: etcd nodeFails,drain,update unknown
+# says: the server exits unless the election timeout is five times as long
 bundle: ensembles/etcd-sound.yaml
 changes:
 - from: "        - etcd\n"
-  to: |2
-            - etcd
-            - --heartbeat-interval=500
+  to: "        - etcd\n        - --heartbeat-interval=500\n"
