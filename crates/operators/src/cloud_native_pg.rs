@@ -7,7 +7,7 @@ use policy::{Fact, Statement};
 use serde_json::{Value, json};
 use workload::edit::Edit;
 use workload::selector::{Answer, Selector};
-use workload::{FieldError, Node, Path};
+use workload::{FieldError, Node, Path, glob};
 
 use crate::advice::Advice;
 use crate::codes::{
@@ -49,6 +49,15 @@ const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
         &["", "enabled"],
         &[Fact::Updated],
     ),
+];
+/// Globs over `FixedConfigurationParameters` of `pkg/postgres/configuration.go`, each with the value that the operator writes into a `Cluster`.
+#[rustfmt::skip]
+const FIXED: [(&str, &str); 22] = [
+    ("archive_command", ""), ("archive_mode", "on"), ("cluster_name", ""), ("data_directory", ""), ("data_sync_retry", ""),
+    ("*_file", ""), ("hot_standby", ""), ("listen_addresses", ""), ("log_destination", "csvlog"), ("log_directory", "/controller/log"),
+    ("log_file_mode", ""), ("log_filename", "postgres"), ("log_rotation_*", "0"), ("log_truncate_on_rotation", "false"),
+    ("logging_collector", "on"), ("port", ""), ("restart_after_crash", ""), ("shared_preload_libraries", ""), ("ssl", ""),
+    ("synchronous_standby_names", ""), ("syslog_*", ""), ("unix_socket_*", ""),
 ];
 const MOST_FAILOVER_SECONDS: i64 = 120;
 const LEAST_START_SECONDS: i64 = 20;
@@ -141,6 +150,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
     pods.doubts.extend(unusual(&spec, instances)?);
+    pods.statements.extend(fixed_parameter(&spec)?);
 
     let annotations = cluster.dig("metadata.annotations")?;
     for (key, harmless, facts) in ANNOTATIONS {
@@ -189,6 +199,20 @@ fn unusual(spec: &Node<'_>, instances: i64) -> Result<Vec<Doubt>, FieldError> {
         doubts.extend(holds.then(|| Doubt::unread(spec.path().field(field), &[fact])));
     }
     Ok(doubts)
+}
+
+/// Returns the doubt about a parameter that the operator sets itself. Its webhook refuses another value.
+fn fixed_parameter(spec: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    let parameters = spec.dig("postgresql.parameters")?;
+    let mut all = parameters.object()?.into_iter().flatten();
+    let fixed = all.find(|(name, value)| {
+        let default = FIXED.iter().find(|(fixed, _)| glob::matches(fixed, name));
+        default.is_some_and(|(_, default)| value.as_str() != Some(default))
+    });
+    Ok(fixed.map(|(name, _)| {
+        let reason = format!("the operator sets {name} itself, and may refuse the Cluster");
+        Statement::unknown(Fact::Running, reason, format!("remove {name}")).at(parameters.path().key(name))
+    }))
 }
 
 /// Adds the anti-affinity term of the operator. A required term stands for its preference, which is enough for instances that do not vote.

@@ -249,7 +249,15 @@ fn wrong_listener(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>, Fiel
         };
         return Ok(Some((listener.path(), reason)));
     }
-    Ok(None)
+
+    // Without authentication, each client is the user ANONYMOUS.
+    let authorization = kafka.dig("spec.kafka.authorization")?;
+    let listeners = kafka.items_at("spec.kafka.listeners")?;
+    let is_closed = authorization.text_at("type")? == "simple"
+        && listeners.iter().all(|it| it.value_at("authentication").is_none())
+        && !authorization.strings_at("superUsers")?.contains(&"ANONYMOUS");
+    let reason = "the Kafka checks the rights of clients, but no listener authenticates them";
+    Ok(is_closed.then(|| (authorization.path(), reason)))
 }
 
 /// Returns why the `pools` of a `Kafka` may not form a cluster. `others` are the custom resources of the namespace.

@@ -246,6 +246,7 @@ fn reviewed(entry: &Reviewed) -> Code {
         passed_on,
         programs,
         folders,
+        needed_files,
         least_memory,
         refuses_root,
         needs_failover,
@@ -266,7 +267,7 @@ fn reviewed(entry: &Reviewed) -> Code {
     Ok(format!(
         "Reviewed {{ variables: &{variables:?}, settings: {settings}, passed_on: &{passed_on:?}, resources: {resources}, \
          programs: &{programs:?}, folders: &{folders:?}, least_memory: {least_memory}, refuses_root: {refuses_root}, \
-         needs_failover: {needs_failover}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+         needed_files: &{needed_files:?}, needs_failover: {needs_failover}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

@@ -471,6 +471,8 @@ pub(crate) struct Reviewed {
     pub(crate) programs: Vec<String>,
     #[serde(default)]
     pub(crate) folders: Vec<String>,
+    #[serde(default)]
+    pub(crate) needed_files: Vec<String>,
     pub(crate) least_memory: u32,
     #[serde(default)]
     pub(crate) refuses_root: bool,

@@ -89,6 +89,10 @@ fn problem(
         return Ok(Some("seems to pass only on the leader"));
     }
 
+    if probe.kind != Kind::Readiness && text.contains("wait_for_status=green") {
+        return Ok(Some("fails while any member is missing"));
+    }
+
     let Some(system) = container.system else {
         return Ok(None);
     };

@@ -103,6 +103,7 @@ const SERVERS: Part = Part {
                 "replace $(…) and `…` by their values",
             ),
         ),
+        (&[Is("spec.tls.disableNonTLSListeners", &["true"]), Unset("spec.tls.secretName")], Then::Unread(&[OneCluster])),
         (&[Is(PAUSED, &["true"])], Then::Unread(&[Updated])),
     ],
     unread: &[(".selector", &[PerNode, PerZone, Evicted]), (".template.spec.nodeName", PLACEMENT)],

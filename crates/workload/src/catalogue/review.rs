@@ -23,6 +23,8 @@ pub struct Reviewed {
     pub programs: &'static [&'static str],
     /// The folders of its images that no volume may hide.
     pub folders: &'static [&'static str],
+    /// The files that its images have or write. A `ConfigMap` at their folder must have them.
+    pub needed_files: &'static [&'static str],
     /// The mebibytes below which a memory limit causes a doubt.
     pub least_memory: u32,
     /// Whether a server refuses to run as root. Its images then have another user.

@@ -111,22 +111,19 @@ impl<'a> Launch<'a> {
 
     /// Returns a path in its command that lies in a mounted `ConfigMap`, which has no such file.
     pub fn missing_file(&self) -> Option<(&str, &Place<'a>)> {
-        let files = self.files();
         let words = self.start.servers().flat_map(|call| &call.words);
         let mut paths = words.filter_map(|word| Some((word.text.rsplit('=').next()?, &word.place)));
-        paths.find(|(path, _)| {
-            let Some(mount) = self.mounts.holding(path) else {
-                return false;
-            };
-            let mut complete = files.complete.iter();
-            let is_known = complete.any(|at| self.mounts.all()[*at].path == mount.path);
-            let path = path.trim_end_matches('/');
-            let mut all = files.all.iter();
-            is_known
-                && is_configuration(path)
-                && !path.contains('$')
-                && !all.any(|file| super::is_in(&file.path, path))
-        })
+        paths.find(|(path, _)| is_configuration(path) && !path.contains('$') && self.lacks_file(path))
+    }
+
+    /// Returns whether a path lies in a mounted `ConfigMap`, which has no such file.
+    pub fn lacks_file(&self, path: &str) -> bool {
+        let (files, Some(mount)) = (self.files(), self.mounts.holding(path)) else {
+            return false;
+        };
+        let mut complete = files.complete.iter();
+        let is_known = complete.any(|at| self.mounts.all()[*at].path == mount.path);
+        is_known && !files.all.iter().any(|file| super::is_in(&file.path, path))
     }
 
     /// Returns a path in its command that is in no volume, and the path of a mounted file with the same name.

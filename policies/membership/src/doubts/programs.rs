@@ -35,6 +35,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         in_background(launch),
         skips_entrypoint(subject),
         covered_folder(subject),
+        hidden_file(subject),
         misplaced_file(launch),
     ];
     let all = [launch].into_iter().chain(subject.traces.others());
@@ -114,6 +115,13 @@ fn covered_folder(subject: &Subject<'_, '_>) -> Option<Statement> {
                     .at(mount.path())
             })
     })
+}
+
+fn hidden_file(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let mut files = subject.system.reviewed()?.needed_files.iter();
+    let file = files.find(|file| subject.launch.lacks_file(file))?;
+    let reason = format!("a ConfigMap covers the folder of {file}, and lacks that file");
+    Some(doubt(subject.launch, reason, "mount its files one by one, with subPath"))
 }
 
 fn misplaced_file(launch: &Launch<'_>) -> Option<Statement> {

@@ -35,6 +35,8 @@ fn not_mounted(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement
     let path = given.value.split(['=', ',']).next()?;
     let is_file = path.starts_with('/')
         && (given.has_word(&READ) || given.words == "include")
+        // An image can look for its definitions, and start without them.
+        && !(given.is_variable && given.has_word(&["definitions"]))
         && !PROVIDED.iter().any(|folder| is_in(path, folder));
     let mounts = subject
         .launch
@@ -62,7 +64,7 @@ fn without_secrets(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
     let is_on =
         ["true", "yes", "on", "1"].contains(&value.as_str()) || value.starts_with("require");
     let is_switch = given.has_word(&["sasl", "ssl", "tls", "verify"])
-        && !given.has_word(&["auto", "disable*", "skip"]);
+        && !given.has_word(&["auto", "disable*", "no", "skip"]);
     let has_protocol = given.has_word(&["protocol"])
         && value
             .split([',', ':'])

@@ -36,7 +36,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
 /// Returns the doubt if a setting counts on more gigabytes of the disk than any claim has.
 fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     let value = given.value.to_lowercase();
-    let size: i64 = value
+    let size: i32 = value
         .trim_end_matches(['b', 'i'])
         .strip_suffix('g')?
         .parse()
@@ -51,8 +51,10 @@ fn above_the_claim(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
         Quantity::of(&size).ok()??.whole()
     });
 
+    // The room that must stay free leaves only the rest for data.
+    let size = i64::from(size) * if given.has_word(&["free"]) { 2 } else { 1 };
     (given.has_word(&["disk", "file"]) && size > sizes.max()? / 1_000_000_000).then(|| {
-        let reason = format!("{} is more than the claim of a member has", given.name);
+        let reason = format!("{} does not fit the claim of a member", given.name);
         Statement::unknown(Fact::Running, reason, "lower it, or enlarge the claim")
             .at_place(&given.place)
     })
@@ -123,10 +125,12 @@ fn is_directory(given: &Given<'_>) -> bool {
 
 /// Returns the doubt if a setting names a folder that is deleted with the pod.
 fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    if is_judged(subject, given) {
+        return not_writable(subject, given);
+    }
     if given.has_word(&WITHOUT_DATA)
         || given.value.starts_with('.')
         || glob::matches("*.log", &given.value)
-        || is_judged(subject, given)
     {
         return None;
     }
@@ -137,6 +141,21 @@ fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> 
             given.name
         );
         Statement::unknown(Fact::Data, reason, "name a folder in the claim")
+    })
+}
+
+/// Returns the doubt if a server that is not root has a folder for data outside of all volumes and of `/tmp`.
+fn not_writable(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let user = "securityContext.runAsUser";
+    let (container, pod) = (subject.launch.container().node, subject.review.pod_spec().ok()?);
+    let user = container.value_at(user).or(pod.value_at(user))?.as_i64()?;
+    let mounts = container.items_at("volumeMounts").ok()?;
+    let mut folders = mounts.iter().filter_map(|it| it.text_at("mountPath").ok()).chain(["/tmp"]);
+    let is_outside = !folders.any(|it| is_in(&given.value, it.trim_end_matches('/')));
+
+    (user != 0 && is_outside && given.value.starts_with('/') && !subject.may_be_edited(given)).then(|| {
+        let reason = format!("{} names a folder in no volume, which user {user} may be unable to create", given.name);
+        Statement::unknown(Fact::Running, reason, "name a folder in the claim")
     })
 }
 

@@ -1,7 +1,7 @@
 //! Doubts about settings that the catalogue does not list, or not with this value. A server can refuse to start with any of them.
 
 use policy::Statement;
-use workload::catalogue::Unknown;
+use workload::catalogue::{Unknown, Way};
 use workload::launch::{Given, Launch};
 
 use super::Subject;
@@ -17,7 +17,12 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
 fn unknown(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Unknown> {
     let (way, name, value) = (given.way(), &given.name, &given.value);
     let unknown = subject.system.reviewed()?.unknown(way, name, value)?;
-    (unknown == Unknown::Name || !is_replaced(subject, given)).then_some(unknown)
+
+    // The servers of a pod often mount each other's files.
+    let mut lists = subject.servers.iter().filter_map(|it| it.system()?.reviewed());
+    let is_of_other = way == Way::Key && lists.any(|it| it.unknown(way, name, value).is_none());
+    let is_excused = is_of_other || unknown != Unknown::Name && is_replaced(subject, given);
+    (!is_excused).then_some(unknown)
 }
 
 /// Returns whether a value is a placeholder that `sed` replaces before the server starts.

@@ -69,6 +69,13 @@ impl User<'_, '_> {
         ))
     }
 
+    /// Returns whether `has_word` accepts the folder of a mount. Such a folder belongs to root.
+    fn names_mount(&self, has_word: impl Fn(&str) -> bool) -> bool {
+        let mounts = self.launch.container().node.items_at("volumeMounts");
+        let mounts = mounts.unwrap_or_default();
+        mounts.iter().any(|it| it.text_at("mountPath").is_ok_and(&has_word))
+    }
+
     fn lacks_rights(&self) -> Option<Doubt> {
         let container = self.launch.container().node;
         let words =
@@ -95,7 +102,7 @@ impl User<'_, '_> {
                 "give it privileged: true and runAsUser: 0",
             ))
         } else {
-            (runs("chown") && !may_own).then_some((
+            (runs("chown") && self.names_mount(runs) && !may_own).then_some((
                 "runs chown, which needs root with the capability CHOWN",
                 "use fsGroup instead",
             ))

@@ -12,7 +12,7 @@ use serde_json::Value;
 use workload::container::{Container, Port, containers};
 use workload::member::{Members, POD_INDEX, POD_NAME, REVISION};
 use workload::selector::Labels;
-use workload::{FieldError, Node};
+use workload::{FieldError, Node, Path};
 
 use crate::config::clusters::ClusterSize;
 use crate::deployment::applied::Applied;
@@ -226,7 +226,7 @@ impl<'a> Workload<'a> {
             containers,
             ports,
             created,
-            part: created.and_then(|it| resource.follow(it.part).ok()),
+            part: created.and_then(|it| resource.follow(described_by(it)).ok()),
         }))
     }
 
@@ -241,6 +241,12 @@ impl<'a> Workload<'a> {
             .only(self.replicas, self, reason)
             .assuming(assumption)
     }
+}
+
+/// Returns the part of a custom resource with the resources and the claims of a workload. An override only changes those of `spec`.
+fn described_by(created: &Created) -> Path {
+    let is_override = created.part.is_within(Path::fields("spec.override"));
+    if is_override { Path::fields("spec") } else { created.part }
 }
 
 /// Returns the statement that a field cannot be read.

@@ -65,6 +65,14 @@ fn find(sign: &Sign, text: &str) -> Option<String> {
         Sign::Text(globs) | Sign::Setup(globs) => {
             return Some(format!("`{}`", line_in(text, globs)?));
         }
+        Sign::Image(globs) => {
+            let image = configuration::value(text, "image")?.to_lowercase();
+            return globs.iter().any(|it| glob::matches(it, &image)).then(|| format!("the image {image}"));
+        }
+        Sign::All(signs) => {
+            let all: Option<Vec<String>> = signs.iter().map(|it| find(it, text)).collect();
+            return Some(all?.join(" and "));
+        }
         _ => return None,
     };
     names.iter().find_map(|name| {
