@@ -211,7 +211,8 @@ fn fixed_parameter(spec: &Node<'_>) -> Result<Option<Statement>, FieldError> {
     });
     Ok(fixed.map(|(name, _)| {
         let reason = format!("the operator sets {name} itself, and may refuse the Cluster");
-        Statement::unknown(Fact::Running, reason, format!("remove {name}")).at(parameters.path().key(name))
+        Statement::unknown(Fact::Running, reason, format!("remove {name}"))
+            .at(parameters.path().key(name))
     }))
 }
 

@@ -254,8 +254,12 @@ fn wrong_listener(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>, Fiel
     let authorization = kafka.dig("spec.kafka.authorization")?;
     let listeners = kafka.items_at("spec.kafka.listeners")?;
     let is_closed = authorization.text_at("type")? == "simple"
-        && listeners.iter().all(|it| it.value_at("authentication").is_none())
-        && !authorization.strings_at("superUsers")?.contains(&"ANONYMOUS");
+        && listeners
+            .iter()
+            .all(|it| it.value_at("authentication").is_none())
+        && !authorization
+            .strings_at("superUsers")?
+            .contains(&"ANONYMOUS");
     let reason = "the Kafka checks the rights of clients, but no listener authenticates them";
     Ok(is_closed.then(|| (authorization.path(), reason)))
 }

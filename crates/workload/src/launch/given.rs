@@ -113,7 +113,9 @@ impl<'a> Launch<'a> {
     pub fn missing_file(&self) -> Option<(&str, &Place<'a>)> {
         let words = self.start.servers().flat_map(|call| &call.words);
         let mut paths = words.filter_map(|word| Some((word.text.rsplit('=').next()?, &word.place)));
-        paths.find(|(path, _)| is_configuration(path) && !path.contains('$') && self.lacks_file(path))
+        paths.find(|(path, _)| {
+            is_configuration(path) && !path.contains('$') && self.lacks_file(path)
+        })
     }
 
     /// Returns whether a path lies in a mounted `ConfigMap`, which has no such file.

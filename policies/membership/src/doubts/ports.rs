@@ -122,10 +122,14 @@ fn closed_to_members(
 
     subject.settings().find_map(|given| {
         let all = addresses(subject, &given.value);
-        let mut of_members = all.iter().filter(|it| {
+        let of_members = all.iter().filter(|it| {
             it.ordinal(subject.set).is_some() && it.host.split('.').nth(1) == Some(subject.service)
         });
-        let port = of_members.find_map(|it| it.port.filter(|port| !known.contains(port)))?;
+        // A replica names its primary, whatever the host is.
+        let of_primary = given.value.rsplit(',').next()?.parse().ok();
+        let of_primary = of_primary.filter(|_| given.has_word(&["replicaof", "slaveof"]));
+        let mut ports = of_members.filter_map(|it| it.port).chain(of_primary);
+        let port = ports.find(|port| !known.contains(port))?;
 
         let reason = format!(
             "{} has port {port}, on which no member seems to listen",

@@ -121,7 +121,11 @@ fn hidden_file(subject: &Subject<'_, '_>) -> Option<Statement> {
     let mut files = subject.system.reviewed()?.needed_files.iter();
     let file = files.find(|file| subject.launch.lacks_file(file))?;
     let reason = format!("a ConfigMap covers the folder of {file}, and lacks that file");
-    Some(doubt(subject.launch, reason, "mount its files one by one, with subPath"))
+    Some(doubt(
+        subject.launch,
+        reason,
+        "mount its files one by one, with subPath",
+    ))
 }
 
 fn misplaced_file(launch: &Launch<'_>) -> Option<Statement> {

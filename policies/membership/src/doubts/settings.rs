@@ -147,16 +147,27 @@ fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> 
 /// Returns the doubt if a server that is not root has a folder for data outside of all volumes and of `/tmp`.
 fn not_writable(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
     let user = "securityContext.runAsUser";
-    let (container, pod) = (subject.launch.container().node, subject.review.pod_spec().ok()?);
+    let (container, pod) = (
+        subject.launch.container().node,
+        subject.review.pod_spec().ok()?,
+    );
     let user = container.value_at(user).or(pod.value_at(user))?.as_i64()?;
     let mounts = container.items_at("volumeMounts").ok()?;
-    let mut folders = mounts.iter().filter_map(|it| it.text_at("mountPath").ok()).chain(["/tmp"]);
+    let mut folders = mounts
+        .iter()
+        .filter_map(|it| it.text_at("mountPath").ok())
+        .chain(["/tmp"]);
     let is_outside = !folders.any(|it| is_in(&given.value, it.trim_end_matches('/')));
 
-    (user != 0 && is_outside && given.value.starts_with('/') && !subject.may_be_edited(given)).then(|| {
-        let reason = format!("{} names a folder in no volume, which user {user} may be unable to create", given.name);
-        Statement::unknown(Fact::Running, reason, "name a folder in the claim")
-    })
+    (user != 0 && is_outside && given.value.starts_with('/') && !subject.may_be_edited(given)).then(
+        || {
+            let reason = format!(
+                "{} names a folder in no volume, which user {user} may be unable to create",
+                given.name
+            );
+            Statement::unknown(Fact::Running, reason, "name a folder in the claim")
+        },
+    )
 }
 
 /// Returns whether `persistent-data` judges the folder of a setting.

@@ -19,7 +19,10 @@ fn unknown(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Unknown> {
     let unknown = subject.system.reviewed()?.unknown(way, name, value)?;
 
     // The servers of a pod often mount each other's files.
-    let mut lists = subject.servers.iter().filter_map(|it| it.system()?.reviewed());
+    let mut lists = subject
+        .servers
+        .iter()
+        .filter_map(|it| it.system()?.reviewed());
     let is_of_other = way == Way::Key && lists.any(|it| it.unknown(way, name, value).is_none());
     let is_excused = is_of_other || unknown != Unknown::Name && is_replaced(subject, given);
     (!is_excused).then_some(unknown)

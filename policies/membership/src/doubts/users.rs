@@ -73,7 +73,9 @@ impl User<'_, '_> {
     fn names_mount(&self, has_word: impl Fn(&str) -> bool) -> bool {
         let mounts = self.launch.container().node.items_at("volumeMounts");
         let mounts = mounts.unwrap_or_default();
-        mounts.iter().any(|it| it.text_at("mountPath").is_ok_and(&has_word))
+        mounts
+            .iter()
+            .any(|it| it.text_at("mountPath").is_ok_and(&has_word))
     }
 
     fn lacks_rights(&self) -> Option<Doubt> {

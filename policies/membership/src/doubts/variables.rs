@@ -147,6 +147,15 @@ fn other_name(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
         [_, name, _] => Some(name),
         _ => None,
     });
+    // A start script asks for the primary by that name.
+    let scripts = subject.servers.iter().flat_map(|it| it.steps());
+    let asked = scripts.filter_map(|step| {
+        let mut words = step.words.into_iter();
+        words.find(|word| word.ends_with("-addr-by-name"))?;
+        words.next().filter(|name| !name.contains('$'))
+    });
+    let asked: Vec<String> = asked.collect();
+    let used = used.chain(asked.iter().map(String::as_str));
     let is_declared = |name: &str| {
         subject
             .given
@@ -156,7 +165,7 @@ fn other_name(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
 
     let used = used.into_iter().find(|name| !is_declared(name))?;
     let reason = format!(
-        "{} declares {declared}, but has settings for {used}",
+        "{} declares {declared}, but the configuration also uses {used}",
         given.name
     );
     Some(Statement::unknown(

@@ -246,7 +246,11 @@ impl<'a> Workload<'a> {
 /// Returns the part of a custom resource with the resources and the claims of a workload. An override only changes those of `spec`.
 fn described_by(created: &Created) -> Path {
     let is_override = created.part.is_within(Path::fields("spec.override"));
-    if is_override { Path::fields("spec") } else { created.part }
+    if is_override {
+        Path::fields("spec")
+    } else {
+        created.part
+    }
 }
 
 /// Returns the statement that a field cannot be read.

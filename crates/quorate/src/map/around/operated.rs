@@ -67,7 +67,10 @@ fn find(sign: &Sign, text: &str) -> Option<String> {
         }
         Sign::Image(globs) => {
             let image = configuration::value(text, "image")?.to_lowercase();
-            return globs.iter().any(|it| glob::matches(it, &image)).then(|| format!("the image {image}"));
+            return globs
+                .iter()
+                .any(|it| glob::matches(it, &image))
+                .then(|| format!("the image {image}"));
         }
         Sign::All(signs) => {
             let all: Option<Vec<String>> = signs.iter().map(|it| find(it, text)).collect();

@@ -2,7 +2,7 @@
 
 use policy::fact::{Fact, Statement};
 use serde_json::Value;
-use workload::{FieldError, Node};
+use workload::Node;
 use workload::catalogue::{self, Reviewed, System, Way, dotted, words};
 use workload::configuration::items;
 use workload::quantity::Quantity;
@@ -30,26 +30,10 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let of_resource = |position| {
         let resource = Object::at(around.applied, position);
         resource.states(Fact::Running, || {
-            let mut all = about(around, system, &resource, resource.node.get("spec")?);
-            all.extend(paused(&resource)?);
-            Ok(all)
+            Ok(about(around, system, &resource, resource.node.get("spec")?))
         })
     };
     positions.into_iter().flat_map(of_resource).collect()
-}
-
-/// Returns the doubt if a label or an annotation tells the operator to leave a custom resource alone.
-fn paused(resource: &Object<'_>) -> Result<Option<Statement>, FieldError> {
-    for field in ["metadata.annotations", "metadata.labels"] {
-        let all = resource.node.dig(field)?;
-        let mut entries = all.string_map()?.into_iter();
-        if let Some((key, _)) = entries.find(|(key, value)| key.contains("/pause") && *value == "true") {
-            let reason = format!("with {key}, the operator may create and repair nothing");
-            let statement = Statement::unknown(Fact::Running, reason, format!("remove {key}"));
-            return Ok(Some(statement.at(all.path().key(key))));
-        }
-    }
-    Ok(None)
 }
 
 fn about(
