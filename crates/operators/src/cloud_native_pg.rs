@@ -3,11 +3,13 @@
 //! The operator has a budget for the primary and one for the replicas, by a label that pods get when they run. If there are
 //! replicas, the operator moves the primary away from a node that is drained. Then one budget for all pods has the same effect.
 
+mod refused;
+
 use policy::{Fact, Statement};
 use serde_json::{Value, json};
 use workload::edit::Edit;
 use workload::selector::{Answer, Selector};
-use workload::{FieldError, Node, Path, glob};
+use workload::{FieldError, Node, Path};
 
 use crate::advice::Advice;
 use crate::codes::{
@@ -17,7 +19,6 @@ use crate::copies;
 use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
 use crate::facts::Doubt;
 use crate::model::{Model, Operator, Summary};
-use crate::pod::named;
 
 const FACTS: &[(Fact, &str)] = &[
     (
@@ -49,15 +50,6 @@ const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
         &["", "enabled"],
         &[Fact::Updated],
     ),
-];
-/// Globs over `FixedConfigurationParameters` of `pkg/postgres/configuration.go`, each with the value that the operator writes into a `Cluster`.
-#[rustfmt::skip]
-const FIXED: [(&str, &str); 22] = [
-    ("archive_command", ""), ("archive_mode", "on"), ("cluster_name", ""), ("data_directory", ""), ("data_sync_retry", ""),
-    ("*_file", ""), ("hot_standby", ""), ("listen_addresses", ""), ("log_destination", "csvlog"), ("log_directory", "/controller/log"),
-    ("log_file_mode", ""), ("log_filename", "postgres"), ("log_rotation_*", "0"), ("log_truncate_on_rotation", "false"),
-    ("logging_collector", "on"), ("port", ""), ("restart_after_crash", ""), ("shared_preload_libraries", ""), ("ssl", ""),
-    ("synchronous_standby_names", ""), ("syslog_*", ""), ("unix_socket_*", ""),
 ];
 const MOST_FAILOVER_SECONDS: i64 = 120;
 const LEAST_START_SECONDS: i64 = 20;
@@ -150,7 +142,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
     pods.doubts.extend(unusual(&spec, instances)?);
-    pods.statements.extend(fixed_parameter(&spec)?);
+    pods.statements.extend(refused::doubts(&spec, instances)?);
 
     let annotations = cluster.dig("metadata.annotations")?;
     for (key, harmless, facts) in ANNOTATIONS {
@@ -178,42 +170,17 @@ fn unusual(spec: &Node<'_>, instances: i64) -> Result<Vec<Doubt>, FieldError> {
     let needs_all =
         number("minSyncReplicas")?.is_some_and(|least| least > 0 && least >= instances - 1);
     let only_follows = spec.boolean_at("replica.enabled")? == Some(true);
-    let is_refused = number("minSyncReplicas")? > number("maxSyncReplicas")?.or(Some(0))
-        || number("maxSyncReplicas")? >= Some(instances.max(1));
-    let source = spec.string_at("bootstrap.recovery.source")?;
-    let source = source.or(spec.string_at("bootstrap.pg_basebackup.source")?);
-    let lacks_source = match source {
-        Some(name) => named(&spec.get("externalClusters")?, name)?.is_none(),
-        None => false,
-    };
 
     let mut doubts = Vec::new();
     for (holds, field, fact) in [
         (is_late, "failoverDelay", Fact::Tolerated),
         (is_hurried, "startDelay", Fact::Rejoins),
         (needs_all, "minSyncReplicas", Fact::Tolerated),
-        (is_refused, "maxSyncReplicas", Fact::Tolerated),
-        (lacks_source, "bootstrap", Fact::Restarts),
         (only_follows, "replica", Fact::Tolerated),
     ] {
         doubts.extend(holds.then(|| Doubt::unread(spec.path().field(field), &[fact])));
     }
     Ok(doubts)
-}
-
-/// Returns the doubt about a parameter that the operator sets itself. Its webhook refuses another value.
-fn fixed_parameter(spec: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    let parameters = spec.dig("postgresql.parameters")?;
-    let mut all = parameters.object()?.into_iter().flatten();
-    let fixed = all.find(|(name, value)| {
-        let default = FIXED.iter().find(|(fixed, _)| glob::matches(fixed, name));
-        default.is_some_and(|(_, default)| value.as_str() != Some(default))
-    });
-    Ok(fixed.map(|(name, _)| {
-        let reason = format!("the operator sets {name} itself, and may refuse the Cluster");
-        Statement::unknown(Fact::Running, reason, format!("remove {name}"))
-            .at(parameters.path().key(name))
-    }))
 }
 
 /// Adds the anti-affinity term of the operator. A required term stands for its preference, which is enough for instances that do not vote.

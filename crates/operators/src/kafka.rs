@@ -2,7 +2,7 @@
 //!
 //! A `Kafka` has one budget for the pods of all its node pools, unless a variable of the operator switches the budgets off. Strimzi keeps no pods apart.
 
-use std::collections::BTreeSet;
+mod refused;
 
 use policy::{Fact, ObjectRef, Statement};
 use serde_json::{Value, json};
@@ -162,6 +162,9 @@ fn servers(
             advice.is_in_parent = inherited("jvmOptions").is_some();
         }
     }
+    if let Some((path, reason)) = refused::in_part(own)? {
+        pods = pods.state(Statement::unknown(Fact::Running, reason, "correct the field").at(path));
+    }
     Ok(pods
         .shows_all(FACTS)
         .updates_in_turn("Strimzi restarts one pod at a time"))
@@ -202,8 +205,8 @@ fn stop_operator(mut pods: Created, kafka: &Node<'_>, brokers: i64) -> Result<Cr
             ..Doubt::unread(pause.path(), &[Fact::Updated])
         });
     }
-    if let Some((path, reason)) = wrong_listener(kafka)? {
-        let statement = Statement::unknown(Fact::Running, reason, "correct the listener");
+    if let Some((path, reason)) = refused::in_kafka(kafka)? {
+        let statement = Statement::unknown(Fact::Running, reason, "correct the field");
         pods = pods.state(if is_in_parent {
             statement
         } else {
@@ -226,73 +229,6 @@ fn stop_operator(mut pods: Created, kafka: &Node<'_>, brokers: i64) -> Result<Cr
         }
     }
     Ok(pods)
-}
-
-/// Returns a listener that Strimzi may refuse, with the reason. Source: `ListenersValidator.java`.
-fn wrong_listener(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>, FieldError> {
-    let (mut names, mut ports) = (BTreeSet::new(), BTreeSet::new());
-    for listener in kafka.items_at("spec.kafka.listeners")? {
-        let needs_tls = ["ingress", "route"].contains(&listener.text_at("type")?)
-            || listener.text_at("authentication.type")? == "tls";
-        let reason = if !names.insert(listener.text_at("name")?)
-            || !ports.insert(listener.int32_at("port")?)
-        {
-            "two listeners of the Kafka have the same name or port"
-        } else if needs_tls && listener.boolean_at("tls")? != Some(true) {
-            "a listener of the Kafka needs TLS for its type or its authentication"
-        } else if listener.text_at("type")? == "ingress"
-            && listener.value_at("configuration").is_none()
-        {
-            "a listener of the Kafka has the type ingress, but no hosts"
-        } else {
-            continue;
-        };
-        return Ok(Some((listener.path(), reason)));
-    }
-
-    // Without authentication, each client is the user ANONYMOUS.
-    let authorization = kafka.dig("spec.kafka.authorization")?;
-    let listeners = kafka.items_at("spec.kafka.listeners")?;
-    let is_closed = authorization.text_at("type")? == "simple"
-        && listeners
-            .iter()
-            .all(|it| it.value_at("authentication").is_none())
-        && !authorization
-            .strings_at("superUsers")?
-            .contains(&"ANONYMOUS");
-    let reason = "the Kafka checks the rights of clients, but no listener authenticates them";
-    Ok(is_closed.then(|| (authorization.path(), reason)))
-}
-
-/// Returns why the `pools` of a `Kafka` may not form a cluster. `others` are the custom resources of the namespace.
-fn incomplete(
-    kafka: Option<&Node<'_>>,
-    pools: &[Node<'_>],
-    others: &[&Value],
-) -> Option<&'static str> {
-    let Some(kafka) = kafka else {
-        let has_other = others.iter().any(|other| other["kind"] == "Kafka");
-        return has_other.then_some("the node pool names none of the Kafkas in the input");
-    };
-    let has_role = |role| {
-        let mut roles = pools
-            .iter()
-            .filter(|it| replicas(it) > 0)
-            .flat_map(|it| it.strings_at("spec.roles").unwrap_or_default());
-        roles.any(|it| it == role)
-    };
-    let annotations = kafka.value_at("metadata.annotations").unwrap_or_default();
-    let has_zookeeper = kafka.value_at("spec.zookeeper").is_some();
-
-    if annotations["strimzi.io/node-pools"] == "disabled" {
-        Some("an annotation of the Kafka switches node pools off")
-    } else if annotations["strimzi.io/kraft"] == "disabled" && !has_zookeeper {
-        Some("the Kafka has neither KRaft nor a ZooKeeper")
-    } else if !has_role("controller") && !has_zookeeper {
-        Some("no node pool of the Kafka in the input has controllers")
-    } else {
-        (!has_role("broker")).then_some("no node pool of the Kafka in the input has brokers")
-    }
 }
 
 /// Returns what Strimzi creates from a `KafkaNodePool`.
@@ -370,7 +306,7 @@ fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> 
     if let Some(kafka) = kafka {
         pods = stop_operator(pods, &kafka, brokers)?;
     }
-    if let Some(reason) = incomplete(kafka.as_ref(), &pools, others) {
+    if let Some(reason) = refused::incomplete(kafka.as_ref(), &pools, others) {
         let settle = "give the Kafka node pools for both roles, and add them to the input";
         pods = pods.state(Statement::unknown(Fact::Running, reason, settle).at(spec.path()));
     }

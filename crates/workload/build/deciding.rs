@@ -250,6 +250,7 @@ fn reviewed(entry: &Reviewed) -> Code {
         least_memory,
         refuses_root,
         needs_failover,
+        needs_data_folder,
         paths,
         tools,
         slow_programs,
@@ -267,7 +268,8 @@ fn reviewed(entry: &Reviewed) -> Code {
     Ok(format!(
         "Reviewed {{ variables: &{variables:?}, settings: {settings}, passed_on: &{passed_on:?}, resources: {resources}, \
          programs: &{programs:?}, folders: &{folders:?}, least_memory: {least_memory}, refuses_root: {refuses_root}, \
-         needed_files: &{needed_files:?}, needs_failover: {needs_failover}, commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
+         needed_files: &{needed_files:?}, needs_failover: {needs_failover}, needs_data_folder: {needs_data_folder}, \
+         commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
          rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
     ))
 }

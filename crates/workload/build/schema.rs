@@ -479,6 +479,8 @@ pub(crate) struct Reviewed {
     #[serde(default)]
     pub(crate) needs_failover: bool,
     #[serde(default)]
+    pub(crate) needs_data_folder: bool,
+    #[serde(default)]
     pub(crate) commands: Vec<String>,
     #[serde(default)]
     pub(crate) paths: Vec<String>,

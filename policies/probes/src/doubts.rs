@@ -30,6 +30,22 @@ const NOT_FOR_CLIENTS: [&str; 5] = ["election", "epmd", "jmx", "metrics", "peer"
 /// General clients, which small images lack.
 const TOOLS: [&str; 7] = ["curl", "jq", "nc", "netstat", "ss", "telnet", "wget"];
 
+/// Parts of the commands that ask a server whether it runs.
+const ASKING: [&str; 7] = [
+    "check_running",
+    "health",
+    "list-peers",
+    "members",
+    "ping",
+    "ready",
+    "status",
+];
+
+/// Programs that need no answer of the server.
+const HARMLESS: [&str; 10] = [
+    "cat", "echo", "exec", "exit", "pgrep", "pidof", "set", "test", "timeout", "true",
+];
+
 /// Parts of the answers that each sound member gives. A pattern with alternatives counts, too.
 const USUAL_ANSWERS: [&str; 12] = [
     "|", ".+", "alive", "healthy", "imok", "ok", "pong", "ready", "running", "synced", "true",
@@ -108,6 +124,17 @@ fn problem(
         let lacks = |program: &str| TOOLS.contains(&program) && !review.tools.contains(&program);
         if commands.iter().any(|command| lacks(command.program())) {
             return Ok(Some("runs a program that the image may not have"));
+        }
+        let is_known = |command: &Command| {
+            let program = command.program();
+            HARMLESS.contains(&program) || program.is_empty() || glob::matches("*.sh", program)
+        };
+        if probe.kind != Kind::Readiness
+            && asks.is_none()
+            && !has_any(&ASKING)
+            && !commands.iter().all(is_known)
+        {
+            return Ok(Some("runs a command that Quorate does not know"));
         }
         if asks != Some(Asks::Primary) && commands.iter().any(expects_unusual_answer) {
             return Ok(Some("looks for an answer that not every member may give"));
@@ -224,7 +251,11 @@ fn expects_unusual_answer(command: &Command) -> bool {
         USUAL_ANSWERS.iter().any(|it| pattern.contains(it))
             || pattern.trim_matches([':', ' ']) == "mode"
     };
-    command.program() == "grep" && patterns.len() == 1 && !patterns.iter().any(is_usual)
+    let has = |wanted: &str| command.call().iter().any(|word| word.text == wanted);
+    let has_other_case = (has("IMOK") || has("pong")) && !has("-i") && !has("-qi") && !has("-iq");
+    command.program() == "grep"
+        && patterns.len() == 1
+        && (has_other_case || !patterns.iter().any(is_usual))
 }
 
 /// Returns whether a probe only opens a port that is not for clients, or asks one that only another container declares.

@@ -29,6 +29,8 @@ pub struct Reviewed {
     pub least_memory: u32,
     /// Whether a server refuses to run as root. Its images then have another user.
     pub refuses_root: bool,
+    /// Whether the folder for the data must exist before a server starts.
+    pub needs_data_folder: bool,
     /// Whether a replica takes over only if another program promotes it.
     pub needs_failover: bool,
     /// Globs over commands in lower case.
@@ -72,9 +74,14 @@ impl Reviewed {
 }
 
 impl System {
+    /// Returns whether its files have lines of the form `key value`.
+    pub fn has_directives(&self) -> bool {
+        self.starting().has_directives
+    }
+
     /// Returns each key of one of its configuration files, with its value.
     pub fn settings_in(&self, file: &str) -> Vec<(String, String)> {
-        if self.starting().has_directives {
+        if self.has_directives() {
             directives(file)
         } else {
             entries(file)

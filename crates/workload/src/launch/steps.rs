@@ -107,6 +107,23 @@ impl<'a> Launch<'a> {
         start.assignments.contains_key(name) || start.hidden.is_some() || start.problem.is_some()
     }
 
+    /// Returns the texts of the mounted scripts that it runs.
+    pub fn script_texts(&self) -> impl Iterator<Item = &str> {
+        let scripts = self.files().all.iter().filter(|file| file.is_script);
+        scripts.map(|file| file.content.text.as_str())
+    }
+
+    /// Returns the folder of the innermost mount that holds a path.
+    pub fn mount_of(&self, path: &str) -> Option<&'a str> {
+        Some(self.mounts.holding(path)?.path)
+    }
+
+    /// Returns whether a path is in a mount to which it cannot write.
+    pub fn is_read_only(&self, path: &str) -> bool {
+        let mount = self.mounts.holding(path);
+        mount.is_some_and(|mount| !self.pod.is_writable(mount))
+    }
+
     fn hook(&self, hook: Hook) -> Option<Start<'a>> {
         let command = self.container.node.items_at(match hook {
             Hook::PostStart => "lifecycle.postStart.exec.command",

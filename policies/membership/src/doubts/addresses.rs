@@ -51,8 +51,11 @@ pub(super) fn addresses(subject: &Subject<'_, '_>, value: &str) -> Vec<Address> 
         let location = rest.split('/').next().unwrap_or_default();
         let location = location.rsplit('@').next().unwrap_or_default();
         let start = location.rfind(']').unwrap_or(0);
+        // An IPv6 address without brackets has no port.
+        let is_bare = start == 0 && location.contains("::");
         let end = location[start..]
             .find(':')
+            .filter(|_| !is_bare)
             .map_or(location.len(), |at| start + at);
         let port = location[end..]
             .split(':')
@@ -119,7 +122,11 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
             .or_else(|| other_range(subject, given, &all))
             .or_else(|| strangers(subject, given, &all))
             .or_else(|| unsealed_by_itself(subject, given, &all))
-            .or_else(|| all.iter().find_map(|it| no_such_pod(subject, given, it)));
+            .or_else(|| all.iter().find_map(|it| no_such_pod(subject, given, it)))
+            .or_else(|| {
+                let lists = addresses(subject, &assigned(subject, &given.value));
+                lists.iter().find_map(|it| no_such_pod(subject, given, it))
+            });
         doubts.extend(doubt.map(|it| it.during(&[Disruption::Always]).at_place(&given.place)));
     }
     doubts
@@ -382,7 +389,13 @@ fn is_list(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
 }
 
 fn is_advertised(given: &Given<'_>) -> bool {
-    let endings = ["node.address", "node.name", "node.id", "cluster.addr"];
+    let endings = [
+        "node.address",
+        "node.name",
+        "node.id",
+        "cluster.addr",
+        "publish.host",
+    ];
     given.has_word(&ADVERTISING) || endings.iter().any(|it| given.words.ends_with(it))
 }
 
@@ -414,7 +427,13 @@ fn only_loopback(
         .any(|it| is_alone(&it))
         || !given.value.is_empty() && others.next().is_none();
 
-    is_closed.then(|| {
+    // The script of an image edits a file of defaults.
+    let is_default = given
+        .place
+        .file
+        .as_ref()
+        .is_some_and(|it| it.key.contains("default"));
+    (is_closed && !is_default).then(|| {
         let reason = format!(
             "{} has only a loopback address, which no other pod reaches",
             given.name

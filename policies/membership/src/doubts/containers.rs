@@ -32,7 +32,9 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
                 .or_else(|| waits_for_members(subject, other))
                 .or_else(|| asks_own_pod(other))
         } else {
-            ends(other).or_else(|| same_port(subject, other))
+            ends(other)
+                .or_else(|| same_port(subject, other))
+                .or_else(|| starts_after_server(subject, other))
         };
         doubts.extend(doubt);
     }
@@ -110,6 +112,27 @@ fn ends(other: &Launch<'_>) -> Option<Statement> {
         Statement::unknown(Fact::Readiness, reason, "make it an init container")
             .at(container.node.path())
     })
+}
+
+/// Returns the doubt if a sidecar among the init containers is started only when a port of the server answers.
+fn starts_after_server(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<Statement> {
+    let container = other.container();
+    let probe = container.node.get("startupProbe").ok()?;
+    let text = probe
+        .value()
+        .filter(|_| container.role == Role::Sidecar)?
+        .to_string();
+    let mut ports = subject.launch.container().ports().ok()?.into_iter();
+    let port = ports.find_map(|it| {
+        it.container_port
+            .filter(|port| text.contains(&port.to_string()))
+    })?;
+
+    let reason = format!(
+        "sidecar {:?} waits for port {port}, but the server starts only after it",
+        container.name
+    );
+    Some(Statement::unknown(Fact::Running, reason, "remove its startupProbe").at(probe.path()))
 }
 
 fn same_port(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<Statement> {

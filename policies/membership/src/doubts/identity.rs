@@ -8,8 +8,8 @@ use super::Subject;
 
 /// The endings of the names of settings that tell the members apart.
 #[rustfmt::skip]
-const ENDINGS: [&str; 9] = [
-    "broker.id", "etcd.name", "my.id", "node.id", "node.name", "nodename", "server.id", "server.name", "announce.ip",
+const ENDINGS: [&str; 10] = [
+    "broker.id", "etcd.name", "my.id", "node.address", "node.id", "node.name", "nodename", "server.id", "server.name", "announce.ip",
 ];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
@@ -45,6 +45,11 @@ fn problem(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<&'static str>
     if !given.value.contains(['$', '`', '{']) {
         // Below zero, the server chooses one.
         return (!given.value.is_empty() && !given.value.starts_with('-')).then_some(SAME);
+    }
+
+    // The ordinal is the part after the last hyphen.
+    if given.value.contains("%-*") {
+        return Some("takes the part of a name before the ordinal, which is the same in all pods");
     }
 
     // A file can refer to a variable that refers to others.

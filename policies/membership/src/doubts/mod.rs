@@ -6,8 +6,10 @@ mod addresses;
 mod commands;
 mod containers;
 mod identity;
+mod paths;
 mod ports;
 mod programs;
+mod scripts;
 mod security;
 mod settings;
 mod start;
@@ -79,6 +81,8 @@ pub(crate) fn about<'s, 'a>(
         identity::doubts(&subject),
         programs::doubts(&subject),
         users::doubts(&subject),
+        paths::doubts(&subject),
+        scripts::doubts(&subject),
     ];
     let kinds = kinds.into_iter();
     kinds
@@ -91,6 +95,14 @@ impl<'a> Subject<'_, 'a> {
     /// Returns whether it is one of several members that find each other by the names of their pods.
     fn has_peers(&self) -> bool {
         self.members > 1 && !self.service.is_empty()
+    }
+
+    /// Returns the user that the manifests give the container.
+    fn user(&self) -> Option<i64> {
+        let field = "securityContext.runAsUser";
+        let own = self.launch.container().node.value_at(field);
+        own.or(self.review.pod_spec().ok()?.value_at(field))?
+            .as_i64()
     }
 
     /// Returns whether the namespace has this object.

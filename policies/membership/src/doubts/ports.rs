@@ -31,6 +31,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         switched_off(subject),
         other_scheme(subject),
         opened_twice(subject),
+        listed_twice(subject),
     ];
     doubts.into_iter().flatten().collect()
 }
@@ -84,25 +85,74 @@ fn moved(
     Some(Statement::unknown(Fact::Running, reason, settle).at_place(&given.place))
 }
 
-/// Returns the doubt if a console or the metrics have a port that another setting opens, or that the members use.
+/// Returns the doubt if a setting opens a port that another one opens, that the members use, or that the container has for something else.
 fn opened_twice(subject: &Subject<'_, '_>) -> Option<Statement> {
-    let opens = |it: &&Given<'_>| it.has_word(&["address", "listen*", "port"]);
+    let opens = |it: &&Given<'_>| {
+        it.has_word(&["address", "listen*", "port", "ports"])
+            && !it.has_word(&[
+                "advertis*",
+                "announce",
+                "external",
+                "master",
+                "primary",
+                "publish*",
+            ])
+    };
     let ports = |given: &Given<'_>| -> Vec<i32> {
         let all = addresses(subject, &given.value).into_iter();
         let all = all.filter_map(|it| it.port).chain(given.value.parse().ok());
         all.filter(|port| *port > 1024).collect()
     };
-    let settings = subject.settings().filter(opens).take(64);
-    let (auxiliary, main): (Vec<_>, Vec<_>) = settings.partition(|it| it.has_word(&AUXILIARY));
-    let usual = subject.system.peer_ports.iter().copied().map(i32::from);
-    let taken: BTreeSet<i32> = main.into_iter().flat_map(ports).chain(usual).collect();
+    let settings: Vec<_> = subject.settings().filter(opens).take(64).collect();
+    let declared = subject.launch.container().ports().ok()?;
 
-    auxiliary.into_iter().find_map(|given| {
-        let port = ports(given).into_iter().find(|it| taken.contains(it))?;
+    settings.iter().enumerate().find_map(|(position, given)| {
+        let is_auxiliary = given.has_word(&AUXILIARY);
+        let is_taken = |port: &i32| {
+            let others = settings
+                .iter()
+                .enumerate()
+                .filter(|(at, _)| *at != position);
+            let mut rivals = others.map(|(_, other)| other).filter(|other| {
+                let is_repeated = other.name == given.name && given.words == "listener.address";
+                is_repeated || is_auxiliary && !other.has_word(&AUXILIARY)
+            });
+            let is_of_members = subject
+                .system
+                .peer_ports
+                .iter()
+                .any(|it| i32::from(*it) == *port);
+            // A key such as `ports.grpc` has the name of its port.
+            let purpose = given
+                .words
+                .strip_prefix("ports.")
+                .and_then(|it| it.split('.').next());
+            let mut names = declared
+                .iter()
+                .filter(|it| it.container_port == Some(*port))
+                .filter_map(|it| it.name);
+
+            rivals.any(|other| ports(other).contains(port))
+                || is_of_members && (is_auxiliary || given.words.starts_with("listeners."))
+                || purpose.is_some_and(|purpose| {
+                    names.any(|name| name.starts_with("http") && !purpose.starts_with("http"))
+                })
+        };
+        let port = ports(given).into_iter().find(is_taken)?;
         let reason = format!("{} has port {port}, which the server also uses", given.name);
         let statement = Statement::unknown(Fact::Running, reason, "give it another port");
         Some(statement.at_place(&given.place))
     })
+}
+
+/// Returns the doubt if the address of a member has two ports, and they are the same.
+fn listed_twice(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let given = subject.settings().find(|given| {
+        let mut ports = subject.system.peer_ports.iter();
+        ports.any(|port| given.value.contains(&format!(":{port}:{port}")))
+    })?;
+    let reason = format!("{} gives a member the same port twice", given.name);
+    Some(Statement::unknown(Fact::Running, reason, "use two ports").at_place(&given.place))
 }
 
 /// Returns the doubt if the address of a member has a port that nothing else names.

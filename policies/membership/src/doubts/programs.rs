@@ -36,6 +36,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         skips_entrypoint(subject),
         covered_folder(subject),
         hidden_file(subject),
+        read_only_claim(subject),
         misplaced_file(launch),
     ];
     let all = [launch].into_iter().chain(subject.traces.others());
@@ -117,6 +118,27 @@ fn covered_folder(subject: &Subject<'_, '_>) -> Option<Statement> {
     })
 }
 
+fn read_only_claim(subject: &Subject<'_, '_>) -> Option<Statement> {
+    let claims = subject
+        .review
+        .object
+        .items_at("spec.volumeClaimTemplates")
+        .ok()?;
+    let mounts = subject
+        .launch
+        .container()
+        .node
+        .items_at("volumeMounts")
+        .ok()?;
+    let mount = mounts.iter().find(|mount| {
+        let mut names = claims.iter().map(|claim| claim.text_at("metadata.name"));
+        mount.boolean_at("readOnly") == Ok(Some(true))
+            && names.any(|it| it == mount.text_at("name"))
+    })?;
+    let reason = "a server mounts its claim only for reading";
+    Some(Statement::unknown(Fact::Running, reason, "remove readOnly").at(mount.path()))
+}
+
 fn hidden_file(subject: &Subject<'_, '_>) -> Option<Statement> {
     let mut files = subject.system.reviewed()?.needed_files.iter();
     let file = files.find(|file| subject.launch.lacks_file(file))?;
@@ -135,10 +157,24 @@ fn misplaced_file(launch: &Launch<'_>) -> Option<Statement> {
     Some(doubt(launch, reason, "use the same path in both"))
 }
 
+fn is_shell(program: &str) -> bool {
+    ["sh", "bash"].contains(&program.rsplit('/').next().unwrap_or_default())
+}
+
+/// Returns whether the arguments of a shell have a script without `-c`, or one in several words.
+fn is_misread(arguments: &[&str]) -> bool {
+    match arguments {
+        [first, ..] if !first.starts_with('-') => first.trim().contains(' '),
+        ["-c", script, _, ..] => !script.contains([' ', '$']) && !script.starts_with('-'),
+        _ => false,
+    }
+}
+
 fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement> {
     let container = launch.container();
     let command = container.node.dig(field).ok()?;
-    let program = *command.strings().ok()?.first()?;
+    let words = command.strings().ok()?;
+    let program = *words.first()?;
     let lacks_bash = ["alpine", "busybox"]
         .iter()
         .any(|it| container.image.contains(it))
@@ -149,6 +185,16 @@ fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement>
         (
             "which its volume does not make executable",
             "set defaultMode to 0755, or run the file with a shell",
+        )
+    } else if program.trim().contains(' ') {
+        (
+            "which is one word with spaces in it",
+            "make each word an item of the list",
+        )
+    } else if is_shell(program) && is_misread(&words[1..]) {
+        (
+            "which does not read the other words as one script",
+            "write -c, and then the script as one item",
         )
     } else if lacks_bash && program.rsplit('/').next() == Some("bash") {
         ("which its image may not have", "use sh")

@@ -2,19 +2,10 @@
 
 use policy::{Fact, Statement};
 use serde_json::Value;
-use workload::launch::{Given, is_in};
+use workload::launch::Given;
 
 use super::Subject;
 use super::addresses::addresses;
-
-/// Folders with certificates that a container has without a volume.
-const PROVIDED: [&str; 4] = ["/etc/ssl", "/etc/pki", "/var/run/secrets", "/run/secrets"];
-
-/// The words of settings for a file that the server must be able to read.
-#[rustfmt::skip]
-const READ: [&str; 12] = [
-    "aclfile", "ca", "cacertfile", "cert*", "definitions", "javaagent", "key", "keyfile", "keystore", "login", "password", "truststore",
-];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if subject.system.reviewed().is_none() {
@@ -22,40 +13,10 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     }
     let has_secrets = has_secrets(subject);
     let all = subject.settings().filter_map(|given| {
-        let statement = not_mounted(subject, given)
-            .or_else(|| without_secrets(subject, given).filter(|_| !has_secrets))?;
+        let statement = without_secrets(subject, given).filter(|_| !has_secrets)?;
         Some(statement.at_place(&given.place))
     });
     all.collect()
-}
-
-/// Returns the doubt if a file such as a certificate is in no volume.
-fn not_mounted(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    // An agent of Java has its options after the path.
-    let path = given.value.split(['=', ',']).next()?;
-    let is_file = path.starts_with('/')
-        && (given.has_word(&READ) || given.words == "include")
-        // An image can look for its definitions, and start without them.
-        && !(given.is_variable && given.has_word(&["definitions"]))
-        && !PROVIDED.iter().any(|folder| is_in(path, folder));
-    let mounts = subject
-        .launch
-        .container()
-        .node
-        .items_at("volumeMounts")
-        .ok()?;
-    let is_mounted = mounts.iter().any(|it| {
-        it.text_at("mountPath")
-            .is_ok_and(|folder| is_in(path, folder.trim_end_matches('/')))
-    });
-    // A script can write the file.
-    let is_written =
-        subject.launch.outputs().contains(&given.value) || subject.launch.steps().len() > 1;
-
-    (is_file && !is_mounted && !is_written).then(|| {
-        let reason = format!("{} names a file that is in no volume", given.name);
-        Statement::unknown(Fact::Running, reason, "mount the file")
-    })
 }
 
 /// Returns the doubt if a setting demands certificates or passwords, for a pod that has none.

@@ -1,36 +1,22 @@
-//! Doubts about the sizes and folders in settings: they do not fit the claims or the memory limit of the pod.
+//! Doubts about the sizes in settings: they do not fit the claims or the memory limit of the pod.
 
 use policy::{Fact, Statement};
 use workload::catalogue::{dotted, words};
-use workload::glob;
-use workload::launch::{Given, is_in};
+use workload::launch::Given;
 use workload::quantity::Quantity;
 
 use super::Subject;
-
-/// The words of folders without data.
-#[rustfmt::skip]
-const WITHOUT_DATA: [&str; 16] = [
-    "backup*", "base*", "ca", "cert*", "conf*", "dump*", "init*", "key*", "logs", "pid*", "plugin*", "repo", "secret*", "socket*",
-    "temp*", "tmp*",
-];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if subject.system.reviewed().is_none() {
         return Vec::new();
     }
-    let folders = subject.settings().filter(|given| is_directory(given));
-    let folders = folders.filter_map(|it| Some(directory(subject, it)?.at_place(&it.place)));
     let sizes = subject.given.iter().filter_map(|given| {
         above_the_claim(subject, given)
             .or_else(|| above_the_memory(subject, given))
             .or_else(|| wrong_unit(subject, given))
     });
-    let drives = subject
-        .given
-        .iter()
-        .filter_map(|given| drive(subject, given));
-    folders.chain(sizes).chain(drives).collect()
+    sizes.collect()
 }
 
 /// Returns the doubt if a setting counts on more gigabytes of the disk than any claim has.
@@ -104,99 +90,4 @@ fn wrong_unit(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
     };
     let reason = format!("{} {problem}", given.name);
     Some(Statement::unknown(Fact::Running, reason, settle).at_place(&given.place))
-}
-
-/// Returns the doubt if the command names a range of members with a path, and no claim is there.
-fn drive(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let (_, rest) = given.value.split_once("...")?;
-    let path = rest[rest.find('/')?..].split(['{', ',']).next()?;
-    (!rest.contains("/$") && !rest.contains("...") && is_temporary(subject, path)?).then(|| {
-        let reason = format!(
-            "{} names the folder {path}, which is deleted with the pod",
-            given.name
-        );
-        Statement::unknown(Fact::Data, reason, "name a folder in the claim").at_place(&given.place)
-    })
-}
-
-fn is_directory(given: &Given<'_>) -> bool {
-    given.has_word(&["*dir", "dirs", "director*", "path"]) && given.value.starts_with(['/', '.'])
-}
-
-/// Returns the doubt if a setting names a folder that is deleted with the pod.
-fn directory(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    if is_judged(subject, given) {
-        return not_writable(subject, given);
-    }
-    if given.has_word(&WITHOUT_DATA)
-        || given.value.starts_with('.')
-        || glob::matches("*.log", &given.value)
-    {
-        return None;
-    }
-
-    is_temporary(subject, &given.value)?.then(|| {
-        let reason = format!(
-            "{} names a folder that is deleted with the pod, and Quorate does not know what it holds",
-            given.name
-        );
-        Statement::unknown(Fact::Data, reason, "name a folder in the claim")
-    })
-}
-
-/// Returns the doubt if a server that is not root has a folder for data outside of all volumes and of `/tmp`.
-fn not_writable(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
-    let user = "securityContext.runAsUser";
-    let (container, pod) = (
-        subject.launch.container().node,
-        subject.review.pod_spec().ok()?,
-    );
-    let user = container.value_at(user).or(pod.value_at(user))?.as_i64()?;
-    let mounts = container.items_at("volumeMounts").ok()?;
-    let mut folders = mounts
-        .iter()
-        .filter_map(|it| it.text_at("mountPath").ok())
-        .chain(["/tmp"]);
-    let is_outside = !folders.any(|it| is_in(&given.value, it.trim_end_matches('/')));
-
-    (user != 0 && is_outside && given.value.starts_with('/') && !subject.may_be_edited(given)).then(
-        || {
-            let reason = format!(
-                "{} names a folder in no volume, which user {user} may be unable to create",
-                given.name
-            );
-            Statement::unknown(Fact::Running, reason, "name a folder in the claim")
-        },
-    )
-}
-
-/// Returns whether `persistent-data` judges the folder of a setting.
-fn is_judged(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
-    let systems = subject.servers.iter().filter_map(|server| server.system());
-    let image = subject.launch.container().image;
-    let mut names = systems.flat_map(|system| {
-        let kept = system.kept().iter().flat_map(|kept| kept.names(image));
-        let topics = system.settings().iter().flat_map(|setting| setting.names);
-        kept.chain(topics.copied())
-    });
-    names.any(|name| given.words.ends_with(&dotted(name.name())))
-}
-
-/// Returns whether a folder is in an `emptyDir`, or in no volume.
-fn is_temporary(subject: &Subject<'_, '_>, folder: &str) -> Option<bool> {
-    let mounts = subject
-        .launch
-        .container()
-        .node
-        .items_at("volumeMounts")
-        .ok()?;
-    let mounts = mounts.iter().filter_map(|mount| {
-        let path = mount.text_at("mountPath").ok()?.trim_end_matches('/');
-        is_in(folder, path).then_some((path, mount.text_at("name").ok()?))
-    });
-    let volumes = subject.review.pod_spec().ok()?.items_at("volumes").ok()?;
-    Some(mounts.max().is_none_or(|(_, name)| {
-        let mut volumes = volumes.iter();
-        volumes.any(|it| it.text_at("name") == Ok(name) && it.value_at("emptyDir").is_some())
-    }))
 }

@@ -7,7 +7,8 @@ use super::Subject;
 use super::identity::references;
 
 /// The endings of the names of settings that all members must share.
-const SHARED: [&str; 9] = [
+const SHARED: [&str; 13] = [
+    "access.key",
     "cluster.id",
     "cluster.name",
     "cluster.token",
@@ -17,6 +18,9 @@ const SHARED: [&str; 9] = [
     "repl.set.name",
     "replica.set.key",
     "replica.set.name",
+    "root.password",
+    "root.user",
+    "secret.key",
 ];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
@@ -25,6 +29,8 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
             .or_else(|| unexpanded(subject, given))
             .or_else(|| undeclared(subject, given))
             .or_else(|| unset_in_script(subject, given))
+            .or_else(|| repeated(subject, given))
+            .or_else(|| capital_switch(given))
             .or_else(|| other_name(subject, given))
             .or_else(|| set_twice(subject, given))?;
         Some(statement.at_place(&given.place))
@@ -133,6 +139,51 @@ fn unset_in_script(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
     let reason = format!("{} refers to {name}, which nothing sets", given.name);
     let settle = format!("declare {name} in env");
     Some(Statement::unknown(Fact::Running, reason, settle))
+}
+
+/// Returns the doubt if a file has a key twice that names one thing, or a directive before the one that declares its subject.
+fn repeated(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement> {
+    let is_single =
+        given.words == "storage.path" || given.words.ends_with(|it: char| it.is_ascii_digit());
+    let declared = given
+        .value
+        .strip_prefix("monitor,")
+        .and_then(|it| it.split(',').next());
+    if given.place.file.is_none() || !is_single && declared.is_none() {
+        return None;
+    }
+
+    let before = subject
+        .given
+        .iter()
+        .take_while(|it| !std::ptr::eq(*it, given));
+    let mut same = before.filter(|it| it.name == given.name && it.place.file == given.place.file);
+    let problem = match declared {
+        Some(name) => same
+            .any(|it| it.value.split(',').nth(1) == Some(name))
+            .then_some("has a setting for a name before the line that declares it"),
+        None => same
+            .any(|it| it.value != given.value)
+            .then_some("is set twice"),
+    }?;
+    let reason = format!("{} {problem}", given.name);
+    Some(Statement::unknown(
+        Fact::Running,
+        reason,
+        "correct the file",
+    ))
+}
+
+/// Returns the doubt if a variable with dots has a switch with a capital letter. In a file, YAML would read it.
+fn capital_switch(given: &Given<'_>) -> Option<Statement> {
+    let is_capital = ["True", "TRUE", "False", "FALSE"].contains(&given.value.as_str());
+    (is_capital && given.is_variable && given.name.contains('.')).then(|| {
+        let reason = format!(
+            "{} has a capital letter, which the server may refuse",
+            given.name
+        );
+        Statement::unknown(Fact::Running, reason, "write true or false")
+    })
 }
 
 /// Returns the doubt if a directive such as `KEY monitor NAME …` declares a name, and another one with that key uses a different name.

@@ -22,6 +22,7 @@ mod resources;
 mod scaler;
 mod service;
 mod storage;
+mod topics;
 mod unknown;
 mod volumes;
 
@@ -36,7 +37,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 19] = [
+const SUBJECTS: [Subject; 20] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -55,6 +56,7 @@ const SUBJECTS: [Subject; 19] = [
     volumes::statements,
     controllers::statements,
     operated::statements,
+    topics::statements,
     unknown::statements,
 ];
 

@@ -207,8 +207,9 @@ impl<'a> Isolation<'a> {
         };
         let fix = format!("allow {traffic} by a rule with their podSelector");
         let statement = self.denial(&traffic, answer, is_needed, fix);
+        let workload_is_operated = self.workload.created.is_some() && !votes;
         // Members without votes need no others to come back. But if no port is open, no standby follows, and no client writes.
-        let is_closed = port.is_none() && answer == Answer::No;
+        let is_closed = answer == Answer::No && (port.is_none() || workload_is_operated);
         Some(statement.during(if is_closed {
             &[Disruption::Always]
         } else {

@@ -5,7 +5,7 @@
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
 use workload::container::Role;
-use workload::{FieldError, Node};
+use workload::{FieldError, Node, glob};
 
 use crate::map::around::objects::{Around, Object, Workload};
 use crate::map::around::requested;
@@ -27,6 +27,9 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             finalizer(workload)?,
             misnamed(around, workload)?,
             sysctls(&workload.pod)?,
+            other_machines(&workload.pod)?,
+            without_limit(workload)?,
+            renamed_file(&workload.pod)?,
             file_modes(&workload.pod)?,
         ];
         if around.members() > 1 {
@@ -68,6 +71,77 @@ fn above_the_limit(server: &Node<'_>) -> Option<Statement> {
     );
     let statement = Statement::unknown(Fact::Running, reason, "raise the limit");
     Some(statement.at(server.path().field("resources")))
+}
+
+/// Returns the doubt if a pod is for Windows, or if its required node affinity contradicts its `nodeSelector`.
+fn other_machines(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    let selector = pod.string_map_at("nodeSelector")?;
+    let terms = pod.items_at(
+        "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms",
+    )?;
+    let contradicts = |term: &Node<'_>| {
+        let expressions = term.items_at("matchExpressions").unwrap_or_default();
+        expressions.iter().any(|expression| {
+            let values = expression.strings_at("values").unwrap_or_default();
+            let wanted = selector
+                .iter()
+                .find(|(key, _)| expression.text_at("key") == Ok(key));
+            match (expression.text_at("operator"), wanted) {
+                (Ok("In"), Some((_, value))) => !values.contains(value),
+                (Ok("NotIn"), Some((_, value))) => values.contains(value),
+                _ => false,
+            }
+        })
+    };
+
+    let reason = if pod.text_at("os.name")? == "windows"
+        || selector.contains(&("kubernetes.io/os", "windows"))
+    {
+        "the pods are for Windows, on which their images may not run"
+    } else if !terms.is_empty() && terms.iter().all(contradicts) {
+        "the node affinity contradicts the nodeSelector, so no node fits"
+    } else {
+        return Ok(None);
+    };
+    let statement = Statement::unknown(Fact::Running, reason, "correct the choice of nodes");
+    Ok(Some(statement.at(pod.path().field("nodeSelector"))))
+}
+
+/// Source: `validateResourceRequirements` in `pkg/apis/core/validation`.
+fn without_limit(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    for container in &workload.containers {
+        let requests = container.node.dig("resources.requests")?;
+        let mut names = requests.object()?.into_iter().flat_map(|it| it.keys());
+        let name = names.find(|name| {
+            let amount = |list| resources::own(&container.node, list, name);
+            (name.starts_with("hugepages-") || name.contains('/'))
+                && amount("limits") != amount("requests")
+        });
+        if let Some(name) = name {
+            let reason =
+                format!("the API server refuses a request for {name} without an equal limit");
+            return Ok(Some(
+                Statement::unknown(Fact::Running, reason, "add that limit").at(requests.path()),
+            ));
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the doubt if a volume gives a file an extension by which a server may not find it in its folder.
+fn renamed_file(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    for volume in pod.items_at("volumes")? {
+        for item in volume.items_at("configMap.items")? {
+            let (key, path) = (item.text_at("key")?, item.text_at("path")?);
+            if glob::matches("*.hcl", key) && !glob::matches("*.hcl", path) {
+                let reason = format!("{key} is mounted as {path}, which the server may not read");
+                return Ok(Some(
+                    Statement::unknown(Fact::Running, reason, "keep its extension").at(item.path()),
+                ));
+            }
+        }
+    }
+    Ok(None)
 }
 
 fn sysctls(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {

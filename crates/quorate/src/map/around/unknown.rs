@@ -53,7 +53,7 @@ fn about(
 
     let room = Room::of(&fields);
     let settings = holders.iter().flat_map(|it| settings(system, it.node));
-    let of_settings = settings.filter_map(|setting| doubt(review, &room, &setting));
+    let of_settings = settings.filter_map(|setting| doubt(review, &room, &fields, &setting));
     let mut all: Vec<Statement> = of_settings.collect();
 
     if let Some(known) = review.fields_of(&kind) {
@@ -70,15 +70,43 @@ fn about(
     Statement::limit_unknown_settings(all)
 }
 
-fn doubt(review: &Reviewed, room: &Room, setting: &Leaf<'_>) -> Option<Statement> {
+fn doubt(
+    review: &Reviewed,
+    room: &Room,
+    fields: &[Leaf<'_>],
+    setting: &Leaf<'_>,
+) -> Option<Statement> {
     let Leaf { name, value, node } = setting;
     let statement = if let Some(filled) = room.filled_by(&dotted(name), value) {
         let reason = format!("{name} leaves no room in the {filled}");
         Statement::unknown(Fact::Running, reason, format!("lower {name}"))
+    } else if let Some(problem) = unreachable(setting, fields) {
+        Statement::unknown(
+            Fact::Running,
+            format!("{name} {problem}"),
+            format!("check {name}"),
+        )
     } else {
         Statement::unknown_setting(name, &review.unknown(Way::Key, name, value)?)
     };
     Some(statement.at(node.path()))
+}
+
+/// Returns the fault of a setting that listens on loopback, or that reads a file which none of the other `fields` mounts.
+fn unreachable(setting: &Leaf<'_>, fields: &[Leaf<'_>]) -> Option<&'static str> {
+    let (name, value) = (dotted(&setting.name), &setting.value);
+    let has_word = |wanted| words::has_word(&name, wanted);
+    let is_loopback = value.starts_with("127.") || value.starts_with("localhost");
+    if is_loopback && has_word(&["bind*", "host", "listen*"]) && !has_word(&words::AUXILIARY) {
+        return Some("has only a loopback address, which no other pod reaches");
+    }
+
+    let mut mounts = fields.iter().filter(|it| it.name.ends_with("mountPath"));
+    let has_certificates = fields.iter().any(|it| it.name.starts_with("tls."));
+    let is_read =
+        value.starts_with('/') && has_word(&["cacertfile", "certfile", "definitions", "keyfile"]);
+    (is_read && !has_certificates && !mounts.any(|it| value.starts_with(&it.value)))
+        .then_some("names a file that is in no volume")
 }
 
 impl Leaf<'_> {
