@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use policy::{Disruption, Fact, Statement};
 use workload::launch::{Given, OfPod};
 
+use super::ports::PROBES;
 use super::{AUXILIARY, Subject};
 
 /// Stands for the ordinal of the pod that reads a setting.
@@ -15,6 +16,12 @@ const OWN: &str = "_";
 
 /// The words of settings with which a server names itself to others.
 const ADVERTISING: [&str; 3] = ["advertis*", "announce", "nodename"];
+
+/// The endings of the names of settings for the addresses on which a server takes clients.
+#[rustfmt::skip]
+const FOR_CLIENTS: [&str; 7] = [
+    "bind.address", "bind.ip", "client", "client.addr", "client.port.address", "listen.client.urls", "listener.address",
+];
 
 /// A host in the value of a setting.
 pub(super) struct Address {
@@ -114,6 +121,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         let doubt = only_loopback(subject, given, &all)
             .or_else(|| same_for_all(subject, given, &all))
             .or_else(|| listens_on_a_name(subject, given, &all))
+            .or_else(|| not_on_loopback(subject, given, &all))
             .or_else(|| of_the_node(subject, given, &all))
             .or_else(|| {
                 all.iter()
@@ -234,6 +242,40 @@ fn listens_on_a_name(
         );
         Statement::unknown(Fact::Running, reason, "listen on 0.0.0.0")
     })
+}
+
+/// Returns the doubt if a server takes clients only on the address of its pod, and a probe runs a client without that address.
+fn not_on_loopback(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_for_clients = FOR_CLIENTS.iter().any(|it| given.words.ends_with(it));
+    let is_of_pod = |it: &Address| {
+        subject.traces.has_pod_address(&it.host) || it.ordinal(subject.set).is_some()
+    };
+    if !is_for_clients && given.name.trim_start_matches("--") != "bind"
+        || !all.iter().all(is_of_pod)
+    {
+        return None;
+    }
+
+    let container = subject.launch.container().node;
+    let field = PROBES.into_iter().find(|field| {
+        let command = container
+            .get(field)
+            .and_then(|it| it.strings_at("exec.command"));
+        command.is_ok_and(|words| !words.is_empty() && !words.concat().contains('$'))
+    })?;
+    let reason = format!(
+        "with {}, the server does not listen on loopback, where the {field} may ask it",
+        given.name
+    );
+    Some(Statement::unknown(
+        Fact::Running,
+        reason,
+        "also listen on 127.0.0.1",
+    ))
 }
 
 /// Returns the doubt if a server tells others only the address of its node, on which it has no port.

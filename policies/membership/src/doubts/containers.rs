@@ -156,6 +156,7 @@ fn same_port(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<Statement>
 /// It misses loops in mounted scripts, and programs that wait by themselves.
 fn waits_for_members(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Option<Statement> {
     let is_member = |word: &String| {
+        let word = word.split('?').next().unwrap_or_default();
         let host = word.rsplit(['=', '@']).next().unwrap_or_default();
         let host = host.rsplit("//").next().unwrap_or_default();
         let mut labels = host.split([':', '/', '.']).take(2);

@@ -10,7 +10,7 @@ use workload::launch::Given;
 use super::addresses::addresses;
 use super::{AUXILIARY, Subject};
 
-const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
+pub(super) const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let ports = subject.launch.container().ports().unwrap_or_default();

@@ -33,6 +33,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         of_bash(launch, &words, &script),
         unset_is_error(&script),
         quoted_flags(launch, &script),
+        ignores_state(&script),
         flag_with_space(subject, &words),
     ];
     let doubts = problems.into_iter().flatten().map(|(problem, settle)| {
@@ -97,6 +98,24 @@ fn quoted_flags(launch: &Launch<'_>, script: &str) -> Option<Doubt> {
         .then_some((
             "passes several flags as one word",
             "remove the quotes around their variable",
+        ))
+}
+
+/// Each `grastate.dat` of Galera has this key. Only its value says whether the member may found a cluster.
+fn ignores_state(script: &str) -> Option<Doubt> {
+    let mut rests = script
+        .lines()
+        .filter(|it| it.contains("grep -q"))
+        .filter_map(|it| it.split_once("safe_to_bootstrap"));
+    rests
+        .any(|(_, rest)| {
+            !rest
+                .trim_start_matches([':', ' ', '.', '*'])
+                .starts_with(['0', '1', '\\', '['])
+        })
+        .then_some((
+            "looks for safe_to_bootstrap without its value, so each member may found a cluster",
+            "look for `safe_to_bootstrap: 1`",
         ))
 }
 

@@ -15,6 +15,7 @@ const SHARED: [&str; 4] = [
     "topology.kubernetes.io/region",
 ];
 const USUAL_ZONES: i64 = 3;
+const TERMS: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     // The required term of such a model stands for a preference, which leaves no pod Pending.
@@ -28,7 +29,10 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         zones_of_volumes: storage::zones(around, workload),
     };
     match capacity::shortage(&workload.object.node, workload.namespace, topology) {
-        Ok(None) => Vec::from_iter(few_domains(around, workload)),
+        Ok(None) => [few_domains(around, workload), narrowed(workload)]
+            .into_iter()
+            .flatten()
+            .collect(),
         Ok(Some(shortage)) => {
             let statement = around.only(shortage.placed, workload, shortage.reason);
             vec![statement.improved_by(shortage.fix).at(shortage.path)]
@@ -40,8 +44,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
 /// Returns the doubt if the members need more values of a label than the nodes of a usual cluster have.
 fn few_domains(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement> {
     let pod = &workload.pod;
-    let terms = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
-    let terms = pod.items_at(terms).ok()?.into_iter();
+    let terms = pod.items_at(TERMS).ok()?.into_iter();
     let terms = terms.map(|term| (term, workload.replicas));
     let constraints = pod.items_at("topologySpreadConstraints").ok()?.into_iter();
     let constraints =
@@ -67,5 +70,26 @@ fn few_domains(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statement
                 };
                 Statement::unknown(Fact::Running, reason, settle).at(rule.path())
             })
+    })
+}
+
+/// Returns the doubt if `matchLabelKeys` has a label whose value may differ between the pods of an operator. A pod then counts only itself.
+fn narrowed(workload: &Workload<'_>) -> Option<Statement> {
+    workload.created?;
+    let rules = [TERMS, "topologySpreadConstraints"]
+        .map(|field| workload.pod.items_at(field).unwrap_or_default());
+    rules.concat().iter().find_map(|rule| {
+        let mut keys = rule.strings_at("matchLabelKeys").ok()?.into_iter();
+        let key = keys.find(|key| workload.labels.value(key).is_none())?;
+        let is_for_zones = rule.text_at("topologyKey").ok()?.ends_with("/zone");
+        let fact = if is_for_zones {
+            Fact::PerZone
+        } else {
+            Fact::PerNode
+        };
+        let reason = format!(
+            "the members may differ in the label {key}, so that they do not count each other"
+        );
+        Some(Statement::unknown(fact, reason, "remove it from matchLabelKeys").at(rule.path()))
     })
 }

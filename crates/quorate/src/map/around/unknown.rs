@@ -105,8 +105,10 @@ fn unreachable(setting: &Leaf<'_>, fields: &[Leaf<'_>]) -> Option<&'static str> 
     let has_certificates = fields.iter().any(|it| it.name.starts_with("tls."));
     let is_read =
         value.starts_with('/') && has_word(&["cacertfile", "certfile", "definitions", "keyfile"]);
-    (is_read && !has_certificates && !mounts.any(|it| value.starts_with(&it.value)))
-        .then_some("names a file that is in no volume")
+    (is_read
+        && !has_certificates
+        && !mounts.any(|it| value.starts_with(&it.value) || it.value.starts_with(value)))
+    .then_some("names a file that is in no volume")
 }
 
 impl Leaf<'_> {
