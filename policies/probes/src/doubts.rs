@@ -30,14 +30,14 @@ const NOT_FOR_CLIENTS: [&str; 5] = ["election", "epmd", "jmx", "metrics", "peer"
 /// General clients, which small images lack.
 const TOOLS: [&str; 7] = ["curl", "jq", "nc", "netstat", "ss", "telnet", "wget"];
 
-/// Parts of the commands that ask a server whether it runs.
+/// Globs over the words of commands that ask a server whether it runs.
 const ASKING: [&str; 7] = [
     "check_running",
-    "health",
+    "health*",
     "list-peers",
-    "members",
-    "ping",
-    "ready",
+    "*members",
+    "ping*",
+    "*ready*",
     "status",
 ];
 
@@ -125,13 +125,15 @@ fn problem(
         if commands.iter().any(|command| lacks(command.program())) {
             return Ok(Some("runs a program that the image may not have"));
         }
+        let mut parts = text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it));
+        let asks_server = parts.any(|word| ASKING.iter().any(|it| glob::matches(it, word)));
         let is_known = |command: &Command| {
             let program = command.program();
             HARMLESS.contains(&program) || program.is_empty() || glob::matches("*.sh", program)
         };
         if probe.kind != Kind::Readiness
             && asks.is_none()
-            && !has_any(&ASKING)
+            && !asks_server
             && !commands.iter().all(is_known)
         {
             return Ok(Some("runs a command that Quorate does not know"));

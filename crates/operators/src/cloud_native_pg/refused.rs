@@ -10,12 +10,12 @@ use crate::pod::named;
 
 /// Globs over `FixedConfigurationParameters` of `pkg/postgres/configuration.go`, each with the value that the operator writes into a `Cluster`.
 #[rustfmt::skip]
-const FIXED: [(&str, &str); 22] = [
+const FIXED: [(&str, &str); 23] = [
     ("archive_command", ""), ("archive_mode", "on"), ("cluster_name", ""), ("data_directory", ""), ("data_sync_retry", ""),
     ("*_file", ""), ("hot_standby", ""), ("listen_addresses", ""), ("log_destination", "csvlog"), ("log_directory", "/controller/log"),
     ("log_file_mode", ""), ("log_filename", "postgres"), ("log_rotation_*", "0"), ("log_truncate_on_rotation", "false"),
     ("logging_collector", "on"), ("port", ""), ("restart_after_crash", ""), ("shared_preload_libraries", ""), ("ssl", ""),
-    ("synchronous_standby_names", ""), ("syslog_*", ""), ("unix_socket_*", ""),
+    ("synchronous_standby_names", ""), ("syslog_*", ""), ("unix_socket_*", ""), ("wal_log_hints", "on"),
 ];
 
 /// Pairs of fields that exclude each other.
@@ -85,7 +85,15 @@ fn others(
     let owner = spec.string_at("bootstrap.initdb.owner")?.unwrap_or("app");
     let owner = named(&spec.dig("managed.roles")?, owner)?;
 
+    let has_size = ["storage.size", "storage.pvcTemplate"]
+        .iter()
+        .any(|it| spec.value_at(it).is_some());
     let problems = [
+        (
+            spec.value_at("storage").is_some() && !has_size,
+            "storage",
+            "has no size",
+        ),
         (
             number("minSyncReplicas")? > most || most >= instances.max(1),
             "maxSyncReplicas",

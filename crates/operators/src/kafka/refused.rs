@@ -18,6 +18,11 @@ pub(super) fn in_kafka(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>,
             || !ports.insert(listener.int32_at("port")?)
         {
             "two listeners of the Kafka have the same name or port"
+        } else if ["port", "tls", "type"]
+            .iter()
+            .any(|it| listener.value_at(it).is_none())
+        {
+            "a listener of the Kafka lacks port, tls or type"
         } else if !is_name(listener.text_at("name")?) {
             "the name of a listener of the Kafka is not 1 to 11 small letters and digits"
         } else if listener

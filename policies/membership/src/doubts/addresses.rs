@@ -122,6 +122,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
             .or_else(|| same_for_all(subject, given, &all))
             .or_else(|| listens_on_a_name(subject, given, &all))
             .or_else(|| not_on_loopback(subject, given, &all))
+            .or_else(|| follows_itself(subject, given, &all))
             .or_else(|| of_the_node(subject, given, &all))
             .or_else(|| {
                 all.iter()
@@ -276,6 +277,29 @@ fn not_on_loopback(
         reason,
         "also listen on 127.0.0.1",
     ))
+}
+
+/// Returns the doubt if the file of all members makes them replicas of one of their own pods.
+fn follows_itself(
+    subject: &Subject<'_, '_>,
+    given: &Given<'_>,
+    all: &[Address],
+) -> Option<Statement> {
+    let is_shared =
+        given.place.file.is_some() && ["replicaof", "slaveof"].contains(&given.name.as_str());
+    let is_edited = subject.traces.with_preparing().count() > 1;
+    let names_own_pod = all.first()?.ordinal(subject.set).is_some();
+    (is_shared && !is_edited && names_own_pod && subject.launch.reads(&given.place)).then(|| {
+        let reason = format!(
+            "{} also applies to the pod that it names, so no member may be the primary",
+            given.name
+        );
+        Statement::unknown(
+            Fact::OneCluster,
+            reason,
+            "let a start script choose the role",
+        )
+    })
 }
 
 /// Returns the doubt if a server tells others only the address of its node, on which it has no port.

@@ -6,9 +6,6 @@ use workload::launch::{Answer, Launch, Reason};
 
 use super::Subject;
 
-/// The start scripts of images, whatever their system.
-const START_SCRIPTS: [&str; 2] = ["*entrypoint*", "/opt/bitnami/scripts/*"];
-
 /// Folders with the programs of an image.
 #[rustfmt::skip]
 const OF_THE_IMAGE: [&str; 11] = [
@@ -55,7 +52,11 @@ fn other_program(subject: &Subject<'_, '_>) -> Option<Statement> {
     let known = subject.system.reviewed()?.programs;
     let is_known = |word: &str| {
         let name = word.rsplit('/').next().unwrap_or_default();
-        let mut all = known.iter().chain(&START_SCRIPTS);
+        if word.starts_with("/opt/bitnami/") {
+            // Only an official image, which has no slash, is no copy of theirs for certain.
+            return launch.container().image.contains('/');
+        }
+        let mut all = known.iter().chain(&["*entrypoint*"]);
         all.any(|it| glob::matches(it, word) || glob::matches(it, name))
     };
     // A wrapper such as `numactl` has the server among its arguments.

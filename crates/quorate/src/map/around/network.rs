@@ -236,12 +236,18 @@ impl<'a> Isolation<'a> {
             _ => return None,
         };
 
+        // An operator asks its pods on a port of its own.
+        let system = self.around.system.system.and_then(catalogue::system);
+        let of_members = system.filter(|_| self.direction == Direction::Ingress);
+        let of_members = of_members.map_or(&[][..], |system| system.peer_ports);
+        let is_of_members = |port: i64| of_members.iter().any(|it| i64::from(*it) == port);
+
         let reaches = |rule: &Node<'_>| {
             let ports = rule.items_at("ports").unwrap_or_default();
-            let is_for_names = |port: &Node<'_>| {
+            let is_for_others = |port: &Node<'_>| {
                 port.value_at("port")
                     .and_then(Value::as_i64)
-                    .is_some_and(|it| DNS_PORTS.contains(&it))
+                    .is_some_and(|it| DNS_PORTS.contains(&it) || is_of_members(it))
             };
             let peers = rule.items_at(peers).unwrap_or_default();
             let is_far = |peer: &Node<'_>| {
@@ -250,7 +256,7 @@ impl<'a> Isolation<'a> {
                     .is_some()
             };
             (peers.is_empty() || peers.iter().any(is_far))
-                && (ports.is_empty() || !ports.iter().all(is_for_names))
+                && (ports.is_empty() || !ports.iter().all(is_for_others))
         };
         let mut all = self
             .policies
