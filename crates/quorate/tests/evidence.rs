@@ -257,10 +257,61 @@ fn the_map_says_which_fact_the_owner_states() {
     assert_eq!(lines, [3]);
 }
 
+/// Returns the sound etcd with more flags.
+fn with_flags(flags: impl IntoIterator<Item = String>) -> String {
+    let flags: Vec<String> = flags
+        .into_iter()
+        .map(|flag| format!("- {flag}\n        "))
+        .collect();
+    let text = bundle("etcd");
+    assert_eq!(text.matches("- --data-dir").count(), 1);
+    text.replace("- --data-dir", &(flags.concat() + "- --data-dir"))
+}
+
+fn verdicts_with(config: &Config, text: &str) -> String {
+    verdicts(
+        system(&mapped(config, text))["disruptions"]
+            .as_array()
+            .unwrap(),
+    )
+}
+
+#[test]
+fn the_owner_accepts_a_setting_and_no_other() {
+    let config =
+        config("facts:\n- { name: etcd, setting: --our-*, reason: our build has them }").unwrap();
+    let ours = with_flags(["--our-flag=1".to_owned()]);
+    assert_eq!(verdicts(&rows(&ours)), "??????");
+    assert_eq!(verdicts_with(&config, &ours), "s?ssss");
+
+    let (report, mut text) = (mapped(&config, &ours), Vec::new());
+    map::write(&report, false, &mut text).unwrap();
+    let line = "stated in quorate.yaml: --our-* is harmless (our build has them)";
+    assert!(String::from_utf8(text).unwrap().contains(line));
+    assert!(config.unused_facts(&report).is_empty());
+    assert_eq!(
+        config.unused_facts(&mapped(&config, &bundle("etcd"))).len(),
+        1
+    );
+
+    // Neither a few nor many accepted settings hide a further one.
+    for accepted in [1, 300] {
+        let flags = (0..accepted).map(|number| format!("--our-flag-{number}=1"));
+        let text = with_flags(flags.chain(["--snapshot-cont=1".to_owned()]));
+        assert_eq!(verdicts_with(&config, &text), "??????");
+    }
+}
+
 #[test]
 fn a_wrong_fact_in_the_configuration_is_an_error_with_its_place() {
     for (entry, error) in [
         ("fact: data", "missing field `reason`"),
+        ("reason: r", "needs either fact or setting"),
+        (
+            "fact: data, setting: a, reason: r",
+            "needs either fact or setting",
+        ),
+        ("setting: a, value: 1, reason: r", "setting is no number"),
         ("fact: data, reason: ' '", "a fact needs a reason"),
         ("fact: perNode, reason: r", "perNode needs a value"),
         ("fact: perNode, value: 0, reason: r", "must be at least 1"),

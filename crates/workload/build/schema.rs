@@ -451,7 +451,7 @@ pub(crate) enum Sign {
     FewerThan(u32),
 }
 
-/// The settings and commands that decide no fact.
+/// The known settings, commands and programs of a system.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 #[expect(

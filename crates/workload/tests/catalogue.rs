@@ -1210,9 +1210,17 @@ fn deciding(row: &schema::System) -> Vec<String> {
         ));
     }
     if let Some(review) = &row.review {
-        let (settings, source) = (codes(&review.settings), cite(&review.sources[0]));
+        let link = |id: &String| format!("[{id}](../crates/workload/catalogue/settings/{id}.toml)");
+        let files: BTreeSet<&String> = review
+            .settings
+            .iter()
+            .chain(review.resources.values())
+            .collect();
+        let files: Vec<String> = files.into_iter().map(link).collect();
         lines.push(format!(
-            "Settings that lower no verdict: {settings} {source}"
+            "The map doubts settings that these lists lack: {} {}",
+            files.join(", "),
+            cite(&review.sources[0])
         ));
     }
     lines.extend(

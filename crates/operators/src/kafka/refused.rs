@@ -8,6 +8,14 @@ use workload::{FieldError, Node, Path};
 
 use super::replicas;
 
+/// Fields of the configuration of a listener, with the types that may have them.
+const ONLY_FOR: [(&str, &[&str]); 4] = [
+    ("bootstrap.host", &["ingress", "route", "tlsroute"]),
+    ("bootstrap.nodePort", &["nodeport"]),
+    ("externalTrafficPolicy", &["loadbalancer", "nodeport"]),
+    ("useServiceDnsDomain", &["internal"]),
+];
+
 /// Returns a field of a `Kafka` that does not fit the others, with the reason. Source: `ListenersValidator.java`.
 pub(super) fn in_kafka(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>, FieldError> {
     let (mut names, mut ports) = (BTreeSet::new(), BTreeSet::new());
@@ -23,6 +31,8 @@ pub(super) fn in_kafka(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>,
             .any(|it| listener.value_at(it).is_none())
         {
             "a listener of the Kafka lacks port, tls or type"
+        } else if has_foreign_field(&listener)? {
+            "the configuration of a listener of the Kafka does not fit its type"
         } else if !is_name(listener.text_at("name")?) {
             "the name of a listener of the Kafka is not 1 to 11 small letters and digits"
         } else if listener
@@ -32,10 +42,6 @@ pub(super) fn in_kafka(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>,
             "a listener of the Kafka advertises a loopback address"
         } else if needs_tls && listener.boolean_at("tls")? != Some(true) {
             "a listener of the Kafka needs TLS for its type or its authentication"
-        } else if listener.text_at("type")? == "ingress"
-            && listener.value_at("configuration").is_none()
-        {
-            "a listener of the Kafka has the type ingress, but no hosts"
         } else {
             continue;
         };
@@ -112,6 +118,18 @@ pub(super) fn in_part(part: &Node<'_>) -> Result<Option<(Path, &'static str)>, F
     }
 
     let volumes = part.items_at("storage.volumes")?;
+    let lacks_size = |it: &Node<'_>| {
+        it.text_at("type") == Ok("persistent-claim") && it.value_at("size").is_none()
+    };
+    if volumes
+        .iter()
+        .any(|it| lacks_size(it) || it.value_at("id").is_none())
+    {
+        return Ok(Some((
+            part.path().field("storage"),
+            "a volume lacks its id or its size",
+        )));
+    }
     let ids: BTreeSet<_> = volumes.iter().map(|it| it.int32_at("id").ok()).collect();
     let with_metadata = volumes
         .iter()
@@ -119,6 +137,17 @@ pub(super) fn in_part(part: &Node<'_>) -> Result<Option<(Path, &'static str)>, F
     let reason = "two volumes have the same id, or both have kraftMetadata";
     Ok((ids.len() < volumes.len() || with_metadata.count() > 1)
         .then(|| (part.path().field("storage"), reason)))
+}
+
+/// Returns whether a listener has a field that only other types may have, or lacks the hosts of an ingress.
+fn has_foreign_field(listener: &Node<'_>) -> Result<bool, FieldError> {
+    let (kind, configuration) = (listener.text_at("type")?, listener.get("configuration")?);
+    let has = |field| configuration.value_at(field).is_some();
+    let mut fields = ONLY_FOR.into_iter();
+    Ok(kind != kind.to_lowercase()
+        || fields.any(|(field, kinds)| has(field) && !kinds.contains(&kind))
+        || has("brokerCertChainAndKey") && listener.boolean_at("tls")? != Some(true)
+        || kind == "ingress" && !has("brokers") && !has("hostTemplate"))
 }
 
 fn is_name(name: &str) -> bool {

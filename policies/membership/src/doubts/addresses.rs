@@ -189,7 +189,7 @@ fn no_such_pod(
             is_lost.then(|| format!("there is no StatefulSet {set}"))
         }
         _ if set != subject.set => None,
-        [_] if address.is_certain
+        [_] if (address.is_certain || given.has_word(&["announce"]))
             && (ordinal != OWN || is_advertised(given) && !given.value.contains('@')) =>
         {
             Some(format!(

@@ -6,7 +6,7 @@ use workload::launch::Launch;
 
 use super::Subject;
 
-/// The official images whose `sh` is dash, unless they are based on Alpine.
+/// The official images whose `sh` is dash, unless they are based on Alpine or UBI.
 const WITH_DASH: [&str; 6] = [
     "mariadb",
     "mongo",
@@ -48,7 +48,9 @@ type Doubt = (&'static str, &'static str);
 
 fn of_bash(launch: &Launch<'_>, words: &[&str], script: &str) -> Option<Doubt> {
     let image = launch.container().image;
-    let has_dash = WITH_DASH.iter().any(|it| is_official(it, image)) && !image.contains("alpine");
+    let has_dash = WITH_DASH.iter().any(|it| is_official(it, image))
+        && !image.contains("alpine")
+        && !image.contains("ubi");
     let runs_sh = words.first()?.rsplit('/').next() == Some("sh");
     let mut lines = script
         .lines()

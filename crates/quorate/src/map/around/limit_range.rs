@@ -7,6 +7,7 @@ use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::requested;
 use crate::map::around::resources::{self, Amount, ONE};
 
 /// The request and the limit that a container, a pod or a claim has for one resource.
@@ -21,7 +22,10 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let of_range = |range: &Object<'_>| {
         range.states(Fact::Running, || {
             for item in range.node.items_at("spec.limits")? {
-                if let Some(statement) = refusal(range, &item, workload)? {
+                let refusal = refusal(range, &item, workload)?;
+                if let Some(statement) =
+                    refusal.or_else(|| below_the_request(range, &item, workload))
+                {
                     return Ok(Some(statement));
                 }
             }
@@ -72,6 +76,28 @@ fn refusal(
         }
     }
     Ok(None)
+}
+
+/// Returns the doubt if the server of an operator has no limit, and gets a default below its request.
+fn below_the_request(
+    range: &Object<'_>,
+    item: &Node<'_>,
+    workload: &Workload<'_>,
+) -> Option<Statement> {
+    let server = requested::server(workload.part.as_ref()?)?;
+    ["cpu", "memory"].into_iter().find_map(|resource| {
+        let node = item.get("default").ok()?.get(resource).ok()?;
+        let default = resources::amount(&node).ok()??;
+        let is_below = resources::own(&server, "requests", resource)? > default;
+        (is_below && resources::own(&server, "limits", resource).is_none()).then(|| {
+            let reason = format!(
+                "{} gives the server a limit for {resource} below its request",
+                range.spoken()
+            );
+            let settle = format!("set resources.limits.{resource}");
+            Statement::unknown(Fact::Running, reason, settle).at(node.path())
+        })
+    })
 }
 
 /// Returns what an item of this `type` compares with its bounds.

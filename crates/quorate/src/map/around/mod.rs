@@ -26,7 +26,7 @@ mod topics;
 mod unknown;
 mod volumes;
 
-use policy::fact::{Fact, Statement};
+use policy::fact::{Fact, State, Statement};
 
 use crate::config::clusters::ClusterSize;
 use crate::deployment::applied::Applied;
@@ -90,7 +90,26 @@ pub(super) fn statements(
             .flat_map(|subject| subject(&around, workload));
         statements.extend(own.map(|statement| (workload.position, statement)));
     }
+    statements.extend(waits_for_all(&around, &statements));
     statements
+}
+
+/// Returns the doubt about a new start if some members never run. Many systems wait for all the first time.
+fn waits_for_all(
+    around: &Around<'_>,
+    statements: &[(usize, Statement)],
+) -> Option<(usize, Statement)> {
+    let (position, fewer) = statements.iter().find(|(_, statement)| {
+        let is_fewer =
+            matches!(statement.state, State::Shown(Some(running)) if running < around.members());
+        statement.fact == Fact::Running && is_fewer
+    })?;
+    let reason = format!("{}, and the others may wait for all members", fewer.reason);
+    let doubt = Statement::unknown(Fact::Restarts, reason, &fewer.settle);
+    Some((
+        *position,
+        doubt.in_object(fewer.object.clone()).at(fewer.path),
+    ))
 }
 
 /// Returns the number of zones in which the volumes of a system can be, if the `StorageClass` of each workload limits them.

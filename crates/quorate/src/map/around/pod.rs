@@ -114,7 +114,8 @@ fn without_limit(workload: &Workload<'_>) -> Result<Option<Statement>, FieldErro
         let mut names = requests.object()?.into_iter().flat_map(|it| it.keys());
         let name = names.find(|name| {
             let amount = |list| resources::own(&container.node, list, name);
-            (name.starts_with("hugepages-") || name.contains('/'))
+            (name.starts_with("hugepages-")
+                || name.contains('/') && !name.contains("kubernetes.io/"))
                 && amount("limits") != amount("requests")
         });
         if let Some(name) = name {

@@ -44,6 +44,9 @@ facts: []
 #   fact: perZone
 #   value: 1
 #   reason: its node pool has one node in each zone
+# - name: kafka
+#   setting: KAFKA_AUTHORIZER_CLASS_NAME
+#   reason: each client has its ACLs
 
 # The folder with packed charts, if it is not the one in your cache. `quorate fetch` fills it.
 # chartsFolder: charts
