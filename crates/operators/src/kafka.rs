@@ -163,7 +163,8 @@ fn servers(
         }
     }
     if let Some((path, reason)) = refused::in_part(own)? {
-        pods = pods.state(Statement::unknown(Fact::Running, reason, "correct the field").at(path));
+        pods = pods
+            .state(Statement::unknown(Fact::Running, reason, format!("correct {path}")).at(path));
     }
     Ok(pods
         .shows_all(FACTS)
@@ -206,7 +207,7 @@ fn stop_operator(mut pods: Created, kafka: &Node<'_>, brokers: i64) -> Result<Cr
         });
     }
     if let Some((path, reason)) = refused::in_kafka(kafka)? {
-        let statement = Statement::unknown(Fact::Running, reason, "correct the field");
+        let statement = Statement::unknown(Fact::Running, reason, format!("correct {path}"));
         pods = pods.state(if is_in_parent {
             statement
         } else {

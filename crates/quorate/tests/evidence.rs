@@ -311,7 +311,10 @@ fn a_wrong_fact_in_the_configuration_is_an_error_with_its_place() {
             "fact: data, setting: a, reason: r",
             "needs either fact or setting",
         ),
-        ("setting: a, value: 1, reason: r", "setting is no number"),
+        (
+            "setting: a, value: 1, reason: r",
+            "accepts each value of a setting",
+        ),
         ("fact: data, reason: ' '", "a fact needs a reason"),
         ("fact: perNode, reason: r", "perNode needs a value"),
         ("fact: perNode, value: 0, reason: r", "must be at least 1"),

@@ -70,7 +70,8 @@ pub(super) fn in_kafka(kafka: &Node<'_>) -> Result<Option<(Path, &'static str)>,
             .all(|it| it.value_at("authentication").is_none())
         && !authorization
             .strings_at("superUsers")?
-            .contains(&"ANONYMOUS");
+            .iter()
+            .any(|it| it.ends_with("ANONYMOUS"));
     let reason = "the Kafka checks the rights of clients, but no listener authenticates them";
     Ok(is_closed.then(|| (authorization.path(), reason)))
 }

@@ -34,7 +34,16 @@ impl SettledFact {
         let (name, is_number) = match (self.fact, &self.setting) {
             (Some(fact @ (Fact::Running | Fact::Tolerated)), None) => (fact.name(), true),
             (Some(fact), None) => (fact.name(), counts_losses(fact)),
-            (None, Some(_)) => ("setting", false),
+            (None, Some(setting)) if setting.is_empty() => {
+                return Err(("setting", "setting needs a name".to_owned()));
+            }
+            (None, Some(_)) if self.value.is_some() => {
+                return Err((
+                    "value",
+                    "an entry accepts each value of a setting, so remove value".to_owned(),
+                ));
+            }
+            (None, Some(_)) => return Ok(()),
             _ => return Err(("name", "an entry needs either fact or setting".to_owned())),
         };
 
@@ -66,12 +75,16 @@ impl SettledFact {
 
     pub(crate) fn evidence(&self) -> Evidence {
         let reason: Vec<&str> = self.reason.split_whitespace().collect();
+        let reason = match &self.setting {
+            Some(setting) => format!("{setting} is harmless ({})", reason.join(" ")),
+            None => reason.join(" "),
+        };
         Evidence {
             number: self.value.map(i64::from),
             setting: self.setting.clone(),
             source: Source::Owner,
             ..Evidence::new(
-                Statement::shown(self.fact.unwrap_or(Fact::Running), reason.join(" ")),
+                Statement::shown(self.fact.unwrap_or(Fact::Running), reason),
                 self.place.clone(),
             )
         }

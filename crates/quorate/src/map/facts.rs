@@ -94,7 +94,12 @@ impl Facts {
                     .setting
                     .as_deref()
                     .filter(|_| effect == Effect::NotKnown);
-                name.is_some_and(|name| glob::matches(pattern, name))
+                name.is_some_and(|name| {
+                    glob::matches(
+                        pattern.trim_start_matches('-'),
+                        name.trim_start_matches('-'),
+                    )
+                })
             }
             _ if known.fact != word.fact || known.source == Source::NotJudged => false,
             Effect::Survives => counts_losses(known.fact),

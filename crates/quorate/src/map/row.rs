@@ -219,8 +219,8 @@ fn offer_to_settle(doubt: &mut Evidence) {
 
     let name = doubt.fact.name();
     doubt.advice = match &*doubt.advice {
-        advice if doubt.setting.is_some() => {
-            format!("{advice}; or accept the setting in quorate.yaml")
+        advice if let Some(setting) = &doubt.setting => {
+            format!("{advice}; or accept it under facts in quorate.yaml, with setting: {setting}")
         }
         "" => format!("find it out, and state the fact {name} in quorate.yaml"),
         advice => format!("{advice}; or state the fact {name} in quorate.yaml"),

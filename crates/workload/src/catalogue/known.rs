@@ -42,7 +42,7 @@ pub enum Way {
 pub enum Unknown {
     /// No list has the name.
     Name,
-    /// The value has none of the listed forms. It holds those that can be put into words, such as `1gb to 64gb`.
+    /// The value has none of the listed forms. It holds them in words, such as `1gb to 64gb`, unless one has a wildcard.
     Value(Vec<String>),
 }
 
@@ -111,6 +111,9 @@ pub(super) fn unknown(
     }
     let forms = all.iter().flat_map(|values| values.forms);
     Some(Unknown::Value(
-        forms.filter_map(|it| form::spoken(it)).collect(),
+        forms
+            .map(|it| form::spoken(it))
+            .collect::<Option<_>>()
+            .unwrap_or_default(),
     ))
 }

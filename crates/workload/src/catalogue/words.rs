@@ -35,7 +35,8 @@ pub fn buffer_size(name: &str, value: &str) -> Option<i64> {
 
 /// Returns the bytes that a setting lets a server keep on its disk, if it has megabytes or gigabytes.
 pub fn disk_size(name: &str, value: &str) -> Option<i64> {
-    let size = size(value).filter(|_| has_word(name, &["disk", "file", "wal"]))?;
+    let size = size(value)
+        .filter(|_| has_word(name, &["disk", "file", "wal"]) && !has_word(name, &["temp"]))?;
     // The room that must stay free leaves only the rest for data.
     Some(size * if has_word(name, &["free"]) { 2 } else { 1 })
 }

@@ -251,6 +251,13 @@ fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>
             continue;
         }
         let before = position.checked_sub(1).map_or("", |at| words[at]);
+        let is_value = before.starts_with("--")
+            && !before.contains('=')
+            && !KEY_FLAGS.contains(&before)
+            && word.ends_with('=');
+        if before.starts_with("--") && (before.ends_with("pass") || before.ends_with("password")) {
+            continue;
+        }
         let next = words.get(position + 1).copied().unwrap_or_default();
         match word.split_once('=') {
             Some((flag, inner)) if KEY_FLAGS.contains(&flag) && inner.contains('=') => {
@@ -263,6 +270,8 @@ fn add_arguments<'a>(words: &[&str], place: &Place<'a>, all: &mut Vec<Given<'a>>
             None if word.contains("://") && position > 0 && !before.starts_with('-') => {
                 all.push(Given::new("the command", word, place));
             }
+            // The value of a flag can end in `=`, as Base64 does.
+            Some(_) if is_value && !word.starts_with('-') => {}
             Some((name, value)) if is_key(name) => {
                 all.push(Given::new(name.trim_start_matches("-D"), value, place));
             }

@@ -5,11 +5,15 @@ use super::start::{Start, Way};
 use super::text::Certainty;
 use super::{Launch, Place, Reason, interpreter, is_in};
 use crate::container::containers;
+use crate::glob;
 use crate::node::{field, items, text};
 use crate::shell::file_name;
 
 /// The most containers of a pod that are searched for commands that concern another one.
 const MOST_CONTAINERS: usize = 16;
+
+/// Globs over the flags that take a password.
+const SECRET: [&str; 6] = ["-a", "-p*", "*auth*", "*pass*", "*secret*", "*token*"];
 
 /// A command, with the values of known variables.
 #[derive(Debug, Clone)]
@@ -35,6 +39,10 @@ impl Step<'_> {
         if let Some(position) = words.iter().skip(1).position(is_script) {
             words.truncate(position + 1);
         }
+        // A password can follow, or be part of the flag.
+        let is_secret =
+            |word: &&str| word.starts_with('-') && SECRET.iter().any(|it| glob::matches(it, word));
+        words.truncate(words.iter().position(is_secret).unwrap_or(words.len()));
         excerpt(&words.join(" "))
     }
 }

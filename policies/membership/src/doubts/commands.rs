@@ -33,7 +33,7 @@ const SUSPECT_PHRASES: [&str; 8] = [
 
 /// Programs that only handle files and text. `persistent-data` judges what they do to a volume.
 #[rustfmt::skip]
-pub(super) const LOCAL: [&str; 17] = [
+const LOCAL: [&str; 17] = [
     "awk", "chmod", "cp", "envsubst", "find", "jq", "ln", "mv", "openssl", "rm", "rsync", "sed", "sort", "tar", "tee", "touch", "wc",
 ];
 
@@ -91,7 +91,10 @@ fn is_harmless(subject: &Subject<'_, '_>, step: &Step<'_>) -> bool {
         .servers
         .iter()
         .filter_map(|it| it.system()?.reviewed());
-    LOCAL.contains(&step.program()) || lists.any(|it| it.is_harmless_command(&step.words.join(" ")))
+    // The proxy of Istio drains only its own connections.
+    step.program() == "pilot-agent"
+        || LOCAL.contains(&step.program())
+        || lists.any(|it| it.is_harmless_command(&step.words.join(" ")))
 }
 
 fn is_suspect(subject: &Subject<'_, '_>, step: &Step<'_>) -> bool {

@@ -2,6 +2,7 @@
 
 use policy::{Disruption, Fact, Statement};
 use workload::container::Role;
+use workload::glob;
 use workload::launch::{Launch, Step};
 
 use super::Subject;
@@ -19,6 +20,12 @@ const HELPERS: [&str; 8] = [
     "sql-proxy",
     "telegraf",
     "vector",
+];
+
+/// Globs over programs that connect to a server.
+#[rustfmt::skip]
+const CLIENTS: [&str; 12] = [
+    "*-cli", "*ctl", "consul", "curl", "kafka-*", "m*sql*", "mariadb*", "mongo*", "nc", "psql", "vault", "wget",
 ];
 
 /// Programs that only look up a name. It resolves before any member runs.
@@ -74,9 +81,14 @@ fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement>
 
 /// Returns the doubt if an init container connects to its own pod, in which no server runs yet.
 fn asks_own_pod(init: &Launch<'_>) -> Option<Statement> {
-    let is_loopback = |word: &String| word.contains("localhost") || word.contains("127.0.0.1");
+    let is_loopback = |word: &String| {
+        let host = word.rsplit("//").next().unwrap_or_default();
+        let host = host.trim_start_matches("--host=");
+        host.starts_with("localhost") || host.starts_with("127.0.0.1")
+    };
     let connects = |step: &Step<'_>| {
-        !super::commands::LOCAL.contains(&step.program()) && step.words.iter().any(is_loopback)
+        CLIENTS.iter().any(|it| glob::matches(it, step.program()))
+            && step.words.iter().any(is_loopback)
     };
     let container = init.container();
     let may_fail = command(init).contains("||") || command(init).contains('\n');

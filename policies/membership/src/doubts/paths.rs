@@ -34,14 +34,18 @@ const WRITABLE: [&str; 9] = [
     "/tmp*", "/dev/*", "/proc/*", "/opt/*", "/bitnami*", "/var/lib/*", "/var/log/*", "/var/run/mysqld*", "/var/run/postgresql*",
 ];
 
+/// Each path costs a search in all scripts.
+const MOST_PATHS: usize = 64;
+
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if subject.system.reviewed().is_none() {
         return Vec::new();
     }
-    let of_settings = subject.settings().filter_map(|given| {
+    let paths = subject.settings().filter(|it| it.value.starts_with('/'));
+    let of_settings = paths.take(MOST_PATHS).filter_map(|given| {
         // An agent of Java has its options after the path.
         let path = given.value.split(['=', ',']).next()?;
-        let path = Some(path).filter(|it| it.starts_with('/') && !it.contains('$'))?;
+        let path = Some(path).filter(|it| !it.contains('$'))?;
         let setting = Setting {
             subject,
             given,

@@ -178,7 +178,7 @@ fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement>
     let program = *words.first()?;
     let lacks_bash = ["alpine", "busybox"]
         .iter()
-        .any(|it| container.image.contains(it))
+        .any(|it| container.image.rsplit('/').next().is_some_and(|name| name.contains(it)))
         // The official images of these have it for their start scripts.
         && !["postgres", "rabbitmq"].iter().any(|it| container.image.contains(it));
 
@@ -189,7 +189,7 @@ fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement>
         )
     } else if program.trim().contains(' ') {
         (
-            "which is one word with spaces in it",
+            "and has its arguments in the same item",
             "make each word an item of the list",
         )
     } else if is_shell(program) && is_misread(&words[1..]) {
@@ -202,6 +202,8 @@ fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement>
     } else {
         return None;
     };
+    // The other words can have a password.
+    let program = program.split_whitespace().next().unwrap_or_default();
     let reason = format!("container {:?} runs {program}, {problem}", container.name);
     Some(Statement::unknown(Fact::Running, reason, settle).at(command.path()))
 }

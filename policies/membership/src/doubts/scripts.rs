@@ -2,6 +2,7 @@
 
 use policy::{Fact, Statement};
 use workload::catalogue::is_official;
+use workload::glob;
 use workload::launch::Launch;
 
 use super::Subject;
@@ -15,8 +16,8 @@ const WITH_DASH: [&str; 6] = [
     "redis",
     "zookeeper",
 ];
-/// Syntax that dash refuses.
-const OF_BASH: [&str; 5] = ["[[ ", ": -", "<<<", "function ", "source "];
+/// Globs over lines that dash refuses.
+const OF_BASH: [&str; 5] = ["*[[ *", "*${*: -*", "*<<<*", "function *", "source *"];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let launch = subject.launch;
@@ -55,8 +56,14 @@ fn of_bash(launch: &Launch<'_>, words: &[&str], script: &str) -> Option<Doubt> {
     let mut lines = script
         .lines()
         .filter(|line| !line.trim_start().starts_with('#'));
-    (has_dash && runs_sh && lines.any(|line| OF_BASH.iter().any(|it| line.contains(it))))
-        .then_some(("has syntax of bash, but runs sh", "run it with bash"))
+    (has_dash
+        && runs_sh
+        && lines.any(|line| {
+            OF_BASH
+                .iter()
+                .any(|it| glob::matches(it, line.trim_start()))
+        }))
+    .then_some(("has syntax of bash, but runs sh", "run it with bash"))
 }
 
 /// A script that tests whether a variable is empty expects it to be unset at times.

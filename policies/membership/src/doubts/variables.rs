@@ -124,7 +124,8 @@ fn unset_in_script(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<State
     let launch = subject.launch;
     let has_default = given.value.contains(":-");
     let has_more = launch.container().node.value_at("envFrom").is_some();
-    if !given.name.starts_with('-') || has_default || has_more {
+    // A password can have a dollar sign.
+    if !given.name.starts_with('-') || has_default || has_more || given.has_word(&["*pass*"]) {
         return None;
     }
 

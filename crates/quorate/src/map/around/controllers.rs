@@ -106,8 +106,17 @@ fn is_about(object: &Node<'_>, workload: &Workload<'_>) -> bool {
         })
     };
     let names_it = |field| object.text_at(field) == Ok(workload.object.name());
+    let rules = object.items_at("spec.rules").unwrap_or_default();
+    let is_open = match object.text_at("spec.action") {
+        Ok("" | "ALLOW") => rules.iter().any(|rule| {
+            rule.object()
+                .is_ok_and(|it| it.is_none_or(|it| it.is_empty()))
+        }),
+        action => action == Ok("AUDIT"),
+    };
     // Without a selector, it applies to the whole namespace.
     let is_for_all = object.text_at("kind") == Ok("AuthorizationPolicy")
+        && !is_open
         && ["spec.selector", "spec.targetRef", "spec.targetRefs"]
             .iter()
             .all(|it| object.value_at(it).is_none());

@@ -226,7 +226,7 @@ impl<'a> Workload<'a> {
             containers,
             ports,
             created,
-            part: created.and_then(|it| resource.follow(described_by(it)).ok()),
+            part: created.and_then(|it| described_by(&resource, it)),
         }))
     }
 
@@ -243,14 +243,18 @@ impl<'a> Workload<'a> {
     }
 }
 
-/// Returns the part of a custom resource with the resources and the claims of a workload. An override only changes those of `spec`.
-fn described_by(created: &Created) -> Path {
-    let is_override = created.part.is_within(Path::fields("spec.override"));
-    if is_override {
-        Path::fields("spec")
-    } else {
-        created.part
+/// Returns the part of a custom resource with the resources and the claims of a workload. `None` if an override may replace them.
+fn described_by<'a>(resource: &Node<'a>, created: &Created) -> Option<Node<'a>> {
+    let part = resource.follow(created.part).ok()?;
+    if !created.part.is_within(Path::fields("spec.override")) {
+        return Some(part);
     }
+    let containers = part.items_at("template.spec.containers").ok()?;
+    let replaces = part.value_at("volumeClaimTemplates").is_some()
+        || containers
+            .iter()
+            .any(|it| it.value_at("resources").is_some());
+    resource.get("spec").ok().filter(|_| !replaces)
 }
 
 /// Returns the statement that a field cannot be read.

@@ -14,8 +14,11 @@ use crate::map::around::resources::{self, Amount, ONE};
 const MEBIBYTE: Amount = ONE << 20;
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
-    if let Some(part) = &workload.part {
-        return of_operator(around, workload, part);
+    if workload.created.is_some() {
+        let part = workload.part.iter();
+        return part
+            .flat_map(|it| of_operator(around, workload, it))
+            .collect();
     }
     workload.object.states(Fact::Running, || {
         let mut all = vec![
@@ -29,7 +32,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             sysctls(&workload.pod)?,
             other_machines(&workload.pod)?,
             without_limit(workload)?,
-            renamed_file(&workload.pod)?,
+            renamed_file(workload)?,
             file_modes(&workload.pod)?,
         ];
         if around.members() > 1 {
@@ -130,11 +133,20 @@ fn without_limit(workload: &Workload<'_>) -> Result<Option<Statement>, FieldErro
 }
 
 /// Returns the doubt if a volume gives a file an extension by which a server may not find it in its folder.
-fn renamed_file(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    for volume in pod.items_at("volumes")? {
+fn renamed_file(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
+    let mounts = workload
+        .containers
+        .iter()
+        .flat_map(|it| it.node.items_at("volumeMounts").unwrap_or_default());
+    let mounted: std::collections::BTreeSet<_> =
+        mounts.filter_map(|it| it.text_at("name").ok()).collect();
+    for volume in workload.pod.items_at("volumes")? {
+        if !mounted.contains(volume.text_at("name")?) {
+            continue;
+        }
         for item in volume.items_at("configMap.items")? {
             let (key, path) = (item.text_at("key")?, item.text_at("path")?);
-            if glob::matches("*.hcl", key) && !glob::matches("*.hcl", path) {
+            if glob::matches("*.hcl", key) && !path.contains(".hcl") {
                 let reason = format!("{key} is mounted as {path}, which the server may not read");
                 return Ok(Some(
                     Statement::unknown(Fact::Running, reason, "keep its extension").at(item.path()),
@@ -148,7 +160,7 @@ fn renamed_file(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
 fn sysctls(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
     for sysctl in pod.items_at("securityContext.sysctls")? {
         let name = sysctl.text_at("name")?;
-        if !workload::sysctl::SAFE.contains(&name) {
+        if !workload::sysctl::SAFE.contains(&name.replace('/', ".").as_str()) {
             let reason =
                 format!("the kubelet refuses the sysctl {name}, unless its node allows it");
             let statement = Statement::unknown(Fact::Running, reason, "remove the sysctl");

@@ -18,6 +18,11 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     }
 
     let neighbours = around.all_workloads(workload.namespace);
+    // Other pods have these defaults already.
+    let may_get_defaults = workload.created.is_some()
+        && !around
+            .list("v1", "LimitRange", workload.namespace)
+            .is_empty();
     let of_quota = |quota: &Object<'_>| {
         quota.states(Fact::Running, || {
             let mut statements = Vec::new();
@@ -35,7 +40,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
                     resource,
                     node: hard.entry(resource)?,
                 };
-                statements.extend(limit.missing_field(workload));
+                statements.extend(limit.missing_field(workload).filter(|_| !may_get_defaults));
                 statements.extend(limit.exceeded(around, workload, &neighbours)?);
             }
             Ok(statements)

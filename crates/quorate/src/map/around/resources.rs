@@ -80,8 +80,9 @@ pub(super) fn claims<'a>(workload: &Workload<'a>) -> Vec<Claim<'a>> {
 
 /// Returns the containers whose resources are known, each with its name for a sentence.
 pub(super) fn containers<'a>(workload: &Workload<'a>) -> Vec<(String, Node<'a>)> {
-    if let Some(part) = &workload.part {
-        return Vec::from_iter(requested::server(part).map(|it| ("the server".to_owned(), it)));
+    if workload.created.is_some() {
+        let server = workload.part.as_ref().and_then(requested::server);
+        return Vec::from_iter(server.map(|it| ("the server".to_owned(), it)));
     }
     let all = workload.containers.iter();
     all.map(|it| (format!("the container {}", it.name), it.node))

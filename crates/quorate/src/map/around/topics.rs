@@ -39,32 +39,38 @@ const UNSAFE: [(&str, &str); 2] = [
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     let system = around.system.system.unwrap_or_default();
     let kinds = KINDS.into_iter().filter(|it| system.starts_with(it.0));
-    let doubts = kinds.filter_map(|(_, api_version, kind, field)| {
+    let doubts = kinds.flat_map(|(_, api_version, kind, field)| {
         let unusual = around.once(&format!("unusual {kind}"), workload.namespace, || {
             let mut all = around.list(api_version, kind, workload.namespace);
-            all.retain(|object| unusual_setting(object, field).is_some());
+            all.retain(|object| !unusual_settings(object, field).is_empty());
             all
         });
-        let object = unusual.iter().find(|it| may_belong_to(it, workload))?;
-        let name = unusual_setting(object, field)?;
-
+        let own = unusual.into_iter().filter(|it| may_belong_to(it, workload));
+        own.flat_map(move |object| {
+            unusual_settings(&object, field)
+                .into_iter()
+                .map(move |name| (object, field, name))
+        })
+    });
+    let doubts = doubts.map(|(object, field, name)| {
         let reason = format!(
             "with this value of {name} in {}, messages may be lost or refused",
             object.spoken()
         );
-        let statement = Statement::unknown(Fact::Running, reason, "check the value and its unit");
-        Some(
-            statement
-                .in_object(Some(object.identity.clone()))
-                .at(Path::fields(field).key(name)),
-        )
+        let statement = Statement {
+            setting: Some(name.to_owned()),
+            ..Statement::unknown(Fact::Running, reason, "check the value and its unit")
+        };
+        statement
+            .in_object(Some(object.identity.clone()))
+            .at(Path::fields(field).key(name))
     });
-    doubts.collect()
+    Statement::limit_unknown_settings(doubts.collect())
 }
 
-fn unusual_setting<'a>(object: &Object<'a>, field: &'static str) -> Option<&'a str> {
-    let mut settings = object.node.value_at(field)?.as_object()?.iter();
-    let (name, _) = settings.find(|(name, value)| {
+fn unusual_settings<'a>(object: &Object<'a>, field: &'static str) -> Vec<&'a str> {
+    let settings = object.node.value_at(field).and_then(Value::as_object);
+    let unusual = settings.into_iter().flatten().filter(|(name, value)| {
         let text = match value {
             Value::String(text) => text.clone(),
             _ => value.to_string(),
@@ -77,8 +83,8 @@ fn unusual_setting<'a>(object: &Object<'a>, field: &'static str) -> Option<&'a s
                     .is_ok_and(|number| (0..*least).contains(&number))
         };
         LEAST.iter().any(is_low) || UNSAFE.contains(&(name, &text))
-    })?;
-    Some(name)
+    });
+    unusual.map(|(name, _)| name.as_str()).collect()
 }
 
 /// Returns whether the cluster that a resource names begins the name of the workload.
@@ -86,5 +92,5 @@ fn may_belong_to(object: &Object<'_>, workload: &Workload<'_>) -> bool {
     let labels = object.node.value_at("metadata.labels").unwrap_or_default();
     let cluster = object.node.value_at("spec.rabbitmqClusterReference.name");
     let cluster = cluster.unwrap_or(&labels["strimzi.io/cluster"]).as_str();
-    cluster.is_none_or(|name| workload.object.name().starts_with(name))
+    cluster.is_none_or(|name| workload.object.name().starts_with(&format!("{name}-")))
 }

@@ -53,7 +53,7 @@ fn about(
 
     let room = Room::of(&fields);
     let settings = holders.iter().flat_map(|it| settings(system, it.node));
-    let of_settings = settings.filter_map(|setting| doubt(review, &room, &fields, &setting));
+    let of_settings = settings.filter_map(|setting| doubt(review, &room, &setting));
     let mut all: Vec<Statement> = of_settings.collect();
 
     if let Some(known) = review.fields_of(&kind) {
@@ -70,17 +70,12 @@ fn about(
     Statement::limit_unknown_settings(all)
 }
 
-fn doubt(
-    review: &Reviewed,
-    room: &Room,
-    fields: &[Leaf<'_>],
-    setting: &Leaf<'_>,
-) -> Option<Statement> {
+fn doubt(review: &Reviewed, room: &Room, setting: &Leaf<'_>) -> Option<Statement> {
     let Leaf { name, value, node } = setting;
     let statement = if let Some(filled) = room.filled_by(&dotted(name), value) {
         let reason = format!("{name} leaves no room in the {filled}");
         Statement::unknown(Fact::Running, reason, format!("lower {name}"))
-    } else if let Some(problem) = unreachable(setting, fields) {
+    } else if let Some(problem) = unreachable(setting, room) {
         Statement::unknown(
             Fact::Running,
             format!("{name} {problem}"),
@@ -92,8 +87,8 @@ fn doubt(
     Some(statement.at(node.path()))
 }
 
-/// Returns the fault of a setting that listens on loopback, or that reads a file which none of the other `fields` mounts.
-fn unreachable(setting: &Leaf<'_>, fields: &[Leaf<'_>]) -> Option<&'static str> {
+/// Returns the fault of a setting that listens on loopback, or that reads a file which nothing mounts.
+fn unreachable(setting: &Leaf<'_>, room: &Room) -> Option<&'static str> {
     let (name, value) = (dotted(&setting.name), &setting.value);
     let has_word = |wanted| words::has_word(&name, wanted);
     let is_loopback = value.starts_with("127.") || value.starts_with("localhost");
@@ -101,13 +96,12 @@ fn unreachable(setting: &Leaf<'_>, fields: &[Leaf<'_>]) -> Option<&'static str> 
         return Some("has only a loopback address, which no other pod reaches");
     }
 
-    let mut mounts = fields.iter().filter(|it| it.name.ends_with("mountPath"));
-    let has_certificates = fields.iter().any(|it| it.name.starts_with("tls."));
+    let mut mounts = room.mounts.iter();
     let is_read =
         value.starts_with('/') && has_word(&["cacertfile", "certfile", "definitions", "keyfile"]);
     (is_read
-        && !has_certificates
-        && !mounts.any(|it| value.starts_with(&it.value) || it.value.starts_with(value)))
+        && !room.has_certificates
+        && !mounts.any(|it| value.starts_with(it) || it.starts_with(value)))
     .then_some("names a file that is in no volume")
 }
 
@@ -177,9 +171,13 @@ fn text(value: &Value) -> String {
     }
 }
 
-/// The largest memory limit and the largest volume of a custom resource, in bytes.
+/// The memory, the volumes and the files that a custom resource gives its servers.
 struct Room {
+    mounts: Vec<String>,
+    has_certificates: bool,
+    /// The largest limit, in bytes.
     memory: Option<i64>,
+    /// The largest volume, in bytes.
     volume: Option<i64>,
 }
 
@@ -193,7 +191,10 @@ impl Room {
             all.filter_map(|field| Quantity::of(&field.node).ok()??.whole())
                 .max()
         };
+        let mounts = fields.iter().filter(|it| it.name.ends_with("mountPath"));
         Self {
+            mounts: mounts.take(64).map(|it| it.value.clone()).collect(),
+            has_certificates: fields.iter().any(|it| it.name.starts_with("tls.")),
             memory: largest(&["limits.memory"]),
             volume: largest(&["storage", "storage.size"]),
         }

@@ -186,7 +186,7 @@ pub(super) fn conditions(system: &System) -> Vec<(&'static str, String)> {
     let settled = system.settled().into_iter();
     let settled: Vec<String> = settled
         .map(|word| match &word.setting {
-            Some(setting) => format!("{setting} is harmless ({})", word.reason),
+            Some(_) => word.reason.clone(),
             None => format!("{} ({})", fact(word), word.reason),
         })
         .collect();
