@@ -105,6 +105,13 @@ fn problem(
         return Ok(Some("seems to pass only on the leader"));
     }
 
+    // The kubelet connects from the node.
+    let has_host = ["httpGet.host", "tcpSocket.host"]
+        .iter()
+        .any(|it| probe.node.value_at(it).is_some_and(|host| *host != ""));
+    if has_host && container.pod.spec().boolean_at("hostNetwork")? != Some(true) {
+        return Ok(Some("has a host, so it may not ask its own pod"));
+    }
     if probe.kind != Kind::Readiness && text.contains("wait_for_status=green") {
         return Ok(Some("fails while any member is missing"));
     }

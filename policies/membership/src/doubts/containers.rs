@@ -41,6 +41,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         } else {
             ends(other)
                 .or_else(|| same_port(subject, other))
+                .or_else(|| listens_on_its_port(subject, other))
                 .or_else(|| starts_after_server(subject, other))
         };
         doubts.extend(doubt);
@@ -145,6 +146,28 @@ fn starts_after_server(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<
         container.name
     );
     Some(Statement::unknown(Fact::Running, reason, "remove its startupProbe").at(probe.path()))
+}
+
+fn listens_on_its_port(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<Statement> {
+    let command = command(other).to_lowercase();
+    let words = command
+        .split([' ', ','])
+        .filter(|word| word.contains("listen"));
+    let named: Vec<i32> = words
+        .filter_map(|word| word.rsplit([':', '=']).next()?.parse().ok())
+        .take(16)
+        .collect();
+    let mut ports = subject.launch.container().ports().ok()?.into_iter();
+    let port = ports.find_map(|it| it.container_port.filter(|port| named.contains(port)))?;
+
+    let container = other.container();
+    let reason = format!(
+        "container {:?} listens on port {port} of the server",
+        container.name
+    );
+    Some(
+        Statement::unknown(Fact::Running, reason, "give it another port").at(container.node.path()),
+    )
 }
 
 fn same_port(subject: &Subject<'_, '_>, other: &Launch<'_>) -> Option<Statement> {

@@ -9,6 +9,12 @@ use workload::quantity::Quantity;
 
 use crate::map::around::objects::{Around, Object, Workload};
 
+/// The default ports of the systems whose settings an operator passes on.
+#[rustfmt::skip]
+const USUAL_PORTS: [u16; 19] = [
+    1883, 2181, 3306, 5432, 5551, 5552, 5671, 5672, 6379, 8883, 9200, 9300, 15671, 15672, 15674, 15675, 15691, 15692, 27017,
+];
+
 /// A field without fields of its own, or a line of a file in one.
 struct Leaf<'a> {
     /// The keys that lead to it, with dots between them.
@@ -87,13 +93,19 @@ fn doubt(review: &Reviewed, room: &Room, setting: &Leaf<'_>) -> Option<Statement
     Some(statement.at(node.path()))
 }
 
-/// Returns the fault of a setting that listens on loopback, or that reads a file which nothing mounts.
+/// Returns the fault of a setting that listens on loopback or on another port, or that reads a file which nothing mounts.
 fn unreachable(setting: &Leaf<'_>, room: &Room) -> Option<&'static str> {
     let (name, value) = (dotted(&setting.name), &setting.value);
     let has_word = |wanted| words::has_word(&name, wanted);
     let is_loopback = value.starts_with("127.") || value.starts_with("localhost");
     if is_loopback && has_word(&["bind*", "host", "listen*"]) && !has_word(&words::AUXILIARY) {
         return Some("has only a loopback address, which no other pod reaches");
+    }
+
+    let is_port = name.starts_with("listeners.tcp") || name.rsplit('.').next() == Some("port");
+    let port = value.rsplit(':').next()?.parse::<u16>().ok();
+    if is_port && port.is_some_and(|port| !USUAL_PORTS.contains(&port)) {
+        return Some("moves a port that the Services and probes of the operator may use");
     }
 
     let mut mounts = room.mounts.iter();
