@@ -2,7 +2,7 @@
 
 use policy::{Disruption, Fact, Statement};
 use serde_json::Value;
-use workload::catalogue::{Asks, Handler};
+use workload::catalogue::{Asks, Handler, Reviewed};
 use workload::shell::{Command, Script};
 use workload::{FieldError, glob};
 
@@ -126,28 +126,10 @@ fn problem(
             "has one second for a program that often needs longer to start",
         ));
     }
-    if let Some(review) = system.reviewed() {
-        let commands = Script::of_command(&words).commands;
-        let lacks = |program: &str| TOOLS.contains(&program) && !review.tools.contains(&program);
-        if commands.iter().any(|command| lacks(command.program())) {
-            return Ok(Some("runs a program that the image may not have"));
-        }
-        let mut parts = text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it));
-        let asks_server = parts.any(|word| ASKING.iter().any(|it| glob::matches(it, word)));
-        let is_known = |command: &Command| {
-            let program = command.program();
-            HARMLESS.contains(&program) || program.is_empty() || glob::matches("*.sh", program)
-        };
-        if probe.kind != Kind::Readiness
-            && asks.is_none()
-            && !asks_server
-            && !commands.iter().all(is_known)
-        {
-            return Ok(Some("runs a command that Quorate does not know"));
-        }
-        if asks != Some(Asks::Primary) && commands.iter().any(expects_unusual_answer) {
-            return Ok(Some("looks for an answer that not every member may give"));
-        }
+    let review = system.reviewed();
+    if let Some(problem) = review.and_then(|it| wrong_command(it, probe.kind, asks, &words, &text))
+    {
+        return Ok(Some(problem));
     }
     let knows_paths = facts.any(|fact| matches!(fact.handler, Handler::Http(_)));
     let is_unknown_path = system.reviewed().is_some_and(|review| {
@@ -198,6 +180,34 @@ fn problem(
             is_short.then_some("leaves a new pod less than 20 seconds to start")
         }
     })
+}
+
+/// Returns the fault of the command of a probe. `text` also has its scripts, in lower case.
+fn wrong_command(
+    review: &Reviewed,
+    kind: Kind,
+    asks: Option<Asks>,
+    words: &[&str],
+    text: &str,
+) -> Option<&'static str> {
+    let commands = Script::of_command(words).commands;
+    let lacks = |program: &str| TOOLS.contains(&program) && !review.tools.contains(&program);
+    if commands.iter().any(|command| lacks(command.program())) {
+        return Some("runs a program that the image may not have");
+    }
+    let mut parts = text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it));
+    let asks_server = parts.any(|word| ASKING.iter().any(|it| glob::matches(it, word)));
+    let is_known = |command: &Command| {
+        let program = command.program();
+        HARMLESS.contains(&program) || program.is_empty() || glob::matches("*.sh", program)
+    };
+    if kind != Kind::Readiness && asks.is_none() && !asks_server && !commands.iter().all(is_known) {
+        return Some("runs a command that Quorate does not know");
+    }
+    if asks != Some(Asks::Primary) && commands.iter().any(expects_unusual_answer) {
+        return Some("looks for an answer that not every member may give");
+    }
+    None
 }
 
 /// Returns whether a probe sends HTTP to a port that the catalogue only opens, or passes over one that is named `monitor`.

@@ -6,6 +6,7 @@ mod addresses;
 mod commands;
 mod containers;
 mod identity;
+mod own_address;
 mod paths;
 mod ports;
 mod programs;

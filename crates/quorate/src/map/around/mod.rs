@@ -17,6 +17,7 @@ mod placement;
 mod pod;
 mod pod_security;
 mod quota;
+mod refused;
 mod requested;
 mod resources;
 mod scaler;
@@ -37,7 +38,7 @@ use objects::{Around, Workload};
 /// Returns the statements about one workload of a system.
 type Subject = fn(&Around<'_>, &Workload<'_>) -> Vec<Statement>;
 
-const SUBJECTS: [Subject; 20] = [
+const SUBJECTS: [Subject; 21] = [
     placement::statements,
     quota::statements,
     limit_range::statements,
@@ -51,6 +52,7 @@ const SUBJECTS: [Subject; 20] = [
     contents::statements,
     scaler::statements,
     copies::statements,
+    refused::statements,
     pod::statements,
     claims::statements,
     volumes::statements,

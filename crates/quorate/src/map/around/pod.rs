@@ -8,7 +8,6 @@ use workload::container::Role;
 use workload::{FieldError, Node, glob};
 
 use crate::map::around::objects::{Around, Object, Workload};
-use crate::map::around::requested;
 use crate::map::around::resources::{self, Amount, ONE};
 
 const MEBIBYTE: Amount = ONE << 20;
@@ -22,18 +21,12 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     }
     workload.object.states(Fact::Running, || {
         let mut all = vec![
-            deadline(&workload.pod)?,
             gates(&workload.pod)?,
             without_room(around, workload),
             never_pulled(workload)?,
-            unknown_volume(workload)?,
             finalizer(workload)?,
             misnamed(around, workload)?,
-            sysctls(&workload.pod)?,
-            other_machines(&workload.pod)?,
-            without_limit(workload)?,
             renamed_file(workload)?,
-            file_modes(&workload.pod)?,
         ];
         if around.members() > 1 {
             all.push(names(workload)?);
@@ -50,7 +43,7 @@ fn of_operator(around: &Around<'_>, workload: &Workload<'_>, part: &Node<'_>) ->
     let applied = around.applied;
     let resource = Object::at(applied, applied.created.source(workload.position));
     resource.states(Fact::Running, || {
-        let mut all = Vec::from_iter(requested::server(part).and_then(|it| above_the_limit(&it)));
+        let mut all = Vec::new();
         let pods = ["affinity", "template.pod", "podTemplate.spec"].map(|it| part.dig(it).ok());
         for pod in pods
             .iter()
@@ -62,74 +55,6 @@ fn of_operator(around: &Around<'_>, workload: &Workload<'_>, part: &Node<'_>) ->
         }
         Ok(all)
     })
-}
-
-fn above_the_limit(server: &Node<'_>) -> Option<Statement> {
-    let resource = ["cpu", "memory"].into_iter().find(|resource| {
-        let limit = resources::own(server, "limits", resource);
-        limit.is_some() && resources::own(server, "requests", resource) > limit
-    })?;
-    let reason = format!(
-        "the request for {resource} is above its limit, so the API server may refuse the pods"
-    );
-    let statement = Statement::unknown(Fact::Running, reason, "raise the limit");
-    Some(statement.at(server.path().field("resources")))
-}
-
-/// Returns the doubt if a pod is for Windows, or if its required node affinity contradicts its `nodeSelector`.
-fn other_machines(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    let selector = pod.string_map_at("nodeSelector")?;
-    let terms = pod.items_at(
-        "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms",
-    )?;
-    let contradicts = |term: &Node<'_>| {
-        let expressions = term.items_at("matchExpressions").unwrap_or_default();
-        expressions.iter().any(|expression| {
-            let values = expression.strings_at("values").unwrap_or_default();
-            let wanted = selector
-                .iter()
-                .find(|(key, _)| expression.text_at("key") == Ok(key));
-            match (expression.text_at("operator"), wanted) {
-                (Ok("In"), Some((_, value))) => !values.contains(value),
-                (Ok("NotIn"), Some((_, value))) => values.contains(value),
-                _ => false,
-            }
-        })
-    };
-
-    let reason = if pod.text_at("os.name")? == "windows"
-        || selector.contains(&("kubernetes.io/os", "windows"))
-    {
-        "the pods are for Windows, on which their images may not run"
-    } else if !terms.is_empty() && terms.iter().all(contradicts) {
-        "the node affinity contradicts the nodeSelector, so no node fits"
-    } else {
-        return Ok(None);
-    };
-    let statement = Statement::unknown(Fact::Running, reason, "correct the choice of nodes");
-    Ok(Some(statement.at(pod.path().field("nodeSelector"))))
-}
-
-/// Source: `validateResourceRequirements` in `pkg/apis/core/validation`.
-fn without_limit(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
-    for container in &workload.containers {
-        let requests = container.node.dig("resources.requests")?;
-        let mut names = requests.object()?.into_iter().flat_map(|it| it.keys());
-        let name = names.find(|name| {
-            let amount = |list| resources::own(&container.node, list, name);
-            (name.starts_with("hugepages-")
-                || name.contains('/') && !name.contains("kubernetes.io/"))
-                && amount("limits") != amount("requests")
-        });
-        if let Some(name) = name {
-            let reason =
-                format!("the API server refuses a request for {name} without an equal limit");
-            return Ok(Some(
-                Statement::unknown(Fact::Running, reason, "add that limit").at(requests.path()),
-            ));
-        }
-    }
-    Ok(None)
 }
 
 /// Returns the doubt if a volume gives a file an extension by which a server may not find it in its folder.
@@ -157,46 +82,6 @@ fn renamed_file(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError
     Ok(None)
 }
 
-fn sysctls(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    for sysctl in pod.items_at("securityContext.sysctls")? {
-        let name = sysctl.text_at("name")?;
-        if !workload::sysctl::SAFE.contains(&name.replace('/', ".").as_str()) {
-            let reason =
-                format!("the kubelet refuses the sysctl {name}, unless its node allows it");
-            let statement = Statement::unknown(Fact::Running, reason, "remove the sysctl");
-            return Ok(Some(statement.at(sysctl.path())));
-        }
-    }
-    Ok(None)
-}
-
-/// Source: `validateSecretVolumeSource` and `validateConfigMapVolumeSource` in `pkg/apis/core/validation`.
-fn file_modes(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    for volume in pod.items_at("volumes")? {
-        for field in ["configMap.defaultMode", "secret.defaultMode"] {
-            let mode = volume.dig(field)?;
-            if let Some(number @ 0o1000..) = mode.int64()? {
-                let reason = format!("the API server refuses the mode {number}, which is decimal");
-                let fix = "write the mode with a leading 0, such as 0644";
-                return Ok(Some(
-                    Statement::refuted(Fact::Running, reason, fix).at(mode.path()),
-                ));
-            }
-        }
-    }
-    Ok(None)
-}
-
-/// Source: `ValidateStatefulSetSpec` and `ValidatePodTemplateSpecForReplicaSet` in `pkg/apis/apps/validation`.
-fn deadline(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
-    let field = pod.get("activeDeadlineSeconds")?;
-    Ok(field.is_present().then(|| {
-        let reason =
-            "the API server refuses activeDeadlineSeconds in the template of this workload";
-        Statement::refuted(Fact::Running, reason, "remove the field").at(field.path())
-    }))
-}
-
 fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
     for (field, fact, effect) in [
         ("schedulingGates", Fact::Running, "is scheduled"),
@@ -209,31 +94,6 @@ fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
             return Ok(Some(
                 Statement::unknown(fact, reason, settle).at(gate.path()),
             ));
-        }
-    }
-    Ok(None)
-}
-
-fn unknown_volume(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
-    let mut names = std::collections::BTreeSet::new();
-    for volume in workload.pod.items_at("volumes")? {
-        names.insert(volume.text_at("name")?);
-    }
-    for claim in workload.object.node.items_at("spec.volumeClaimTemplates")? {
-        names.insert(claim.text_at("metadata.name")?);
-    }
-
-    for container in &workload.containers {
-        for mount in container.node.items_at("volumeMounts")? {
-            let name = mount.text_at("name")?;
-            if !names.contains(name) {
-                let reason = format!(
-                    "the pod has no volume {name}, so the API server refuses it unless a webhook adds one"
-                );
-                return Ok(Some(
-                    Statement::unknown(Fact::Running, reason, "correct the name").at(mount.path()),
-                ));
-            }
         }
     }
     Ok(None)

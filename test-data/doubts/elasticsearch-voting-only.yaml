@@ -1,0 +1,9 @@
+# All masters are voting-only: none can be elected.
+# verdict: elasticsearch all unknown
+# says: node.roles is written this way, so these nodes cannot be elected
+bundle: survives/elasticsearch-sound.yaml
+changes:
+- from: "        env:\n"
+  to: |2
+            env:
+            - { name: node.roles, value: 'master,voting_only,data' }

@@ -1,0 +1,12 @@
+# The budget has a Helm test hook annotation, and is not installed.
+# verdict: mongodb drain unknown
+# says: the PodDisruptionBudget mongodb is a hook that an installation does not create
+bundle: ensembles/mongodb-sound.yaml
+changes:
+- from: |
+    kind: PodDisruptionBudget
+    metadata:
+  to: |
+    kind: PodDisruptionBudget
+    metadata:
+      annotations: {helm.sh/hook: test}

@@ -1,0 +1,10 @@
+# An init container waits until Vault is healthy; none is ever started.
+# verdict: vault all unknown
+# says: init container "wait" seems to wait for vault, which answers neither at the first start nor after a full stop
+bundle: ensembles/vault-sound.yaml
+changes:
+- from: "      securityContext: { runAsNonRoot: true, runAsUser: 100, fsGroup: 1000 }\n"
+  to: |2
+          securityContext: { runAsNonRoot: true, runAsUser: 100, fsGroup: 1000 }
+          initContainers:
+          - {name: wait, image: 'busybox:1.37', command: [sh, -c, 'until wget -qO- http://vault:8200/v1/sys/health; do sleep 5; done']}
