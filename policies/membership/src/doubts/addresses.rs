@@ -105,6 +105,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     }
 
     let mut doubts = Vec::from_iter(short_list(subject).or_else(|| no_service(subject)));
+    let mut namespace = None;
     for given in subject.settings().filter(|it| !it.has_word(&AUXILIARY)) {
         let is_suffix = given.words.ends_with("hostname.suffix");
         let all = addresses(
@@ -113,10 +114,6 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         );
         let doubt = own_address::doubt(subject, given, &all)
             .or_else(|| follows_itself(subject, given, &all))
-            .or_else(|| {
-                all.iter()
-                    .find_map(|it| in_other_namespace(subject, given, it))
-            })
             .or_else(|| other_range(subject, given, &all))
             .or_else(|| strangers(subject, given, &all))
             .or_else(|| unsealed_by_itself(subject, given, &all))
@@ -126,8 +123,19 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
                 lists.iter().find_map(|it| no_such_pod(subject, given, it))
             });
         doubts.extend(doubt.map(|it| it.during(&[Disruption::Always]).at_place(&given.place)));
+        namespace = namespace.or_else(|| {
+            let statement = all
+                .iter()
+                .find_map(|it| in_other_namespace(subject, given, it))?;
+            let during: &[_] = if statement.is_shown() {
+                &[]
+            } else {
+                &[Disruption::Always]
+            };
+            Some(statement.during(during).at_place(&given.place))
+        });
     }
-    doubts
+    namespace.into_iter().chain(doubts).collect()
 }
 
 /// Returns the doubt if the members use the names of their pods, and the input lacks the Service that gives them these names.
@@ -239,17 +247,14 @@ fn follows_itself(
 }
 
 /// Returns the doubt if a name has the Service of the members, or one like their workload, in another namespace than theirs.
+///
+/// If the manifests name no namespace, it returns an assumption.
 fn in_other_namespace(
     subject: &Subject<'_, '_>,
     given: &Given<'_>,
     address: &Address,
 ) -> Option<Statement> {
-    // Without a namespace in the manifests, the name may have the right one.
-    let namespace = subject
-        .review
-        .object
-        .string_at("metadata.namespace")
-        .ok()??;
+    let namespace = subject.review.namespace.name();
     let labels = address
         .host
         .split('.')
@@ -260,15 +265,27 @@ fn in_other_namespace(
 
     let is_own = service == subject.service || service == subject.set;
     let is_host = address.is_certain || address.host.contains(".svc");
-    (is_own && is_host && other != namespace && other != "svc" && !other.contains(['$', '{'])).then(
-        || {
-            let reason = format!(
-                "{} names the namespace {other}, but the members are in {namespace}",
-                given.name
-            );
-            Statement::unknown(Fact::OneCluster, reason, "use the same namespace in both")
-        },
-    )
+    if !is_own || !is_host || other == namespace || other == "svc" || other.contains(['$', '{']) {
+        return None;
+    }
+
+    let reason = format!("{} names the namespace {other}", given.name);
+    // Helm and kubectl can give the objects their namespace.
+    if subject
+        .review
+        .object
+        .value_at("metadata.namespace")
+        .is_none()
+    {
+        let statement = Statement::number(Fact::Running, subject.members, reason);
+        return Some(statement.assuming(format!("you install it in the namespace {other}")));
+    }
+    let reason = format!("{reason}, but the members are in {namespace}");
+    Some(Statement::unknown(
+        Fact::OneCluster,
+        reason,
+        "use the same namespace in both",
+    ))
 }
 
 /// Returns the doubt if a range such as `{0...3}` is not that of the pods.

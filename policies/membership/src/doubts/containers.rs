@@ -62,6 +62,10 @@ fn is_helper(image: &str) -> bool {
     HELPERS.iter().any(|it| name.contains(it))
 }
 
+fn is_client(step: &Step<'_>) -> bool {
+    CLIENTS.iter().any(|it| glob::matches(it, step.program()))
+}
+
 fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement> {
     let (container, command) = (init.container(), command(init));
     let can_leave = command.contains("break") || command.contains("exit");
@@ -87,10 +91,7 @@ fn asks_own_pod(init: &Launch<'_>) -> Option<Statement> {
         let host = host.trim_start_matches("--host=");
         host.starts_with("localhost") || host.starts_with("127.0.0.1")
     };
-    let connects = |step: &Step<'_>| {
-        CLIENTS.iter().any(|it| glob::matches(it, step.program()))
-            && step.words.iter().any(is_loopback)
-    };
+    let connects = |step: &Step<'_>| is_client(step) && step.words.iter().any(is_loopback);
     let container = init.container();
     let may_fail = command(init).contains("||") || command(init).contains('\n');
     (!may_fail && init.steps().iter().any(connects)).then(|| {
@@ -209,6 +210,8 @@ fn waits_for_members(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Option<S
     let mut steps = launch.steps().into_iter();
     steps.find(|step| {
         let is_check = ["curl", "nc", "wget"].contains(&step.program());
+        // An init container with a longer script may go on after a failure.
+        let is_check = is_check || is_init && !command.contains('\n') && is_client(step);
         let must_pass = has_loop && (is_init || is_check)
             || is_check && !step.is_conditional && !command.contains("||");
         must_pass

@@ -35,6 +35,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         unset_is_error(&script),
         quoted_flags(launch, &script),
         ignores_state(&script),
+        of_the_kubelet(launch),
         flag_with_space(subject, &words),
     ];
     let doubts = problems.into_iter().flatten().map(|(problem, settle)| {
@@ -125,6 +126,24 @@ fn ignores_state(script: &str) -> Option<Doubt> {
         .then_some((
             "looks for safe_to_bootstrap without its value, so each member may found a cluster",
             "look for `safe_to_bootstrap: 1`",
+        ))
+}
+
+/// The kubelet replaces `$(NAME)` in the fields of a container, but not in a file.
+fn of_the_kubelet(launch: &Launch<'_>) -> Option<Doubt> {
+    let mut rests = launch
+        .script_texts()
+        .flat_map(|text| text.split("$(").skip(1))
+        .take(200);
+    let is_variable = |name: &str| name == name.to_uppercase() && launch.variable(name).is_some();
+    rests
+        .any(|rest| {
+            rest.split_once(')')
+                .is_some_and(|(name, _)| is_variable(name))
+        })
+        .then_some((
+            "runs a script with $(NAME), which its shell takes for a command",
+            "write ${NAME} in the script",
         ))
 }
 
