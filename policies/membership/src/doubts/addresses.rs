@@ -186,7 +186,7 @@ fn no_such_pod(
             is_lost.then(|| format!("there is no StatefulSet {set}"))
         }
         _ if set != subject.set => None,
-        [_] if (address.is_certain || given.has_word(&["announce"]))
+        [_] if (address.is_certain || given.has_word(&["announce", "join", "routes", "seed*"]))
             && (ordinal != OWN || is_advertised(given) && !given.value.contains('@')) =>
         {
             Some(format!(

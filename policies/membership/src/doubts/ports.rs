@@ -12,6 +12,17 @@ use super::{AUXILIARY, Subject};
 
 pub(super) const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
+/// Usual names of the main port of a container.
+const FOR_CLIENTS: [&str; 7] = [
+    "amqp",
+    "client",
+    "mongodb",
+    "mysql",
+    "nats",
+    "postgresql",
+    "redis",
+];
+
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let ports = subject.launch.container().ports().unwrap_or_default();
     let declared = ports
@@ -134,6 +145,7 @@ fn opened_twice(subject: &Subject<'_, '_>) -> Option<Statement> {
 
             rivals.any(|other| ports(other).contains(port))
                 || is_of_members && (is_auxiliary || given.words.starts_with("listeners."))
+                || is_auxiliary && names.clone().any(|name| FOR_CLIENTS.contains(&name))
                 || purpose.is_some_and(|purpose| {
                     names.any(|name| name.starts_with("http") && !purpose.starts_with("http"))
                 })
@@ -476,8 +488,19 @@ fn other_scheme(subject: &Subject<'_, '_>) -> Option<Statement> {
         let request = container.node.get(field).ok()?.get("httpGet").ok()?;
         let port = number(subject, request.value_at("port"));
         let is_secure = request.text_at("scheme") == Ok("HTTPS");
-        if is_secure && !mentions_tls(subject) {
-            let reason = format!("the {field} uses HTTPS, but no setting gives the server TLS");
+        let command = container
+            .node
+            .get(field)
+            .ok()?
+            .strings_at("exec.command")
+            .ok()?
+            .join(" ");
+        let asks_securely = !command.contains('\n')
+            && ["--tls", "--ssl ", "https://"]
+                .iter()
+                .any(|it| command.contains(it));
+        if (is_secure || asks_securely) && !mentions_tls(subject) {
+            let reason = format!("the {field} uses TLS, but no setting gives it to the server");
             let statement =
                 Statement::unknown(Fact::Running, reason, "use the scheme of the server");
             return Some(statement.at(request.path()));

@@ -111,6 +111,11 @@ impl User<'_, '_> {
                 "runs sysctl, which needs a privileged root user",
                 "give it privileged: true and runAsUser: 0",
             ))
+        } else if runs("chmod") && self.names_mount(runs) && !is_root {
+            Some((
+                "runs chmod on a volume that belongs to root",
+                "use a folder in the volume",
+            ))
         } else {
             (runs("chown") && self.names_mount(runs) && !may_own).then_some((
                 "runs chown, which needs root with the capability CHOWN",
