@@ -1657,10 +1657,17 @@ fn init_writes_a_configuration_that_works() {
     let page = read("docs/configuration.md");
     let examples = blocks(&page, "yaml");
     // The second one names a chart that is not here.
-    assert_eq!(examples.len(), 5);
+    assert_eq!(examples.len(), 6);
     fs::write(
         folder.path().join("quorate.yaml"),
-        examples[0].to_owned() + examples[2] + examples[3] + examples[4],
+        [
+            examples[0],
+            examples[2],
+            examples[3],
+            examples[4].trim_start_matches("facts:"),
+            examples[5],
+        ]
+        .concat(),
     )
     .unwrap();
     let after = codes(folder.path(), &["zk.yaml"]);

@@ -241,35 +241,45 @@ fn memory(entry: &Memory) -> Code {
 }
 
 fn reviewed(entry: &Reviewed) -> Code {
-    let Reviewed {
-        variables,
-        passed_on,
-        programs,
-        folders,
-        needed_files,
-        least_memory,
-        refuses_root,
-        needs_failover,
-        needs_data_folder,
-        paths,
-        tools,
-        slow_programs,
-        rewrites_configuration,
-        needs_fixed_heap,
-        ..
-    } = entry;
-    let shortest: Vec<_> = entry.shortest.iter().collect();
     let settings = list(&entry.settings, |id| Ok(format!("&{}", known::name(id))))?;
     let resources: Vec<_> = entry.resources.iter().collect();
     let resources = list(&resources, |(kind, id)| {
         Ok(format!("({kind:?}, &{})", known::name(id)))
     })?;
-    let commands = globs(&entry.commands)?;
+    let shortest: Vec<_> = entry.shortest.iter().collect();
+
+    let lists = [
+        ("client_variables", &entry.client_variables),
+        ("clients", &entry.clients),
+        ("folders", &entry.folders),
+        ("needed_files", &entry.needed_files),
+        ("numeric_user", &entry.numeric_user),
+        ("passed_on", &entry.passed_on),
+        ("paths", &entry.paths),
+        ("programs", &entry.programs),
+        ("refuses_root", &entry.refuses_root),
+        ("slow_programs", &entry.slow_programs),
+        ("tools", &entry.tools),
+        ("variables", &entry.variables),
+        ("with_dash", &entry.with_dash),
+        ("writable", &entry.writable),
+    ];
+    let switches = [
+        ("bash_on_alpine", entry.bash_on_alpine),
+        ("needs_data_folder", entry.needs_data_folder),
+        ("needs_failover", entry.needs_failover),
+        ("needs_fixed_heap", entry.needs_fixed_heap),
+        ("rewrites_configuration", entry.rewrites_configuration),
+    ];
+    let lists = lists.map(|(name, items)| format!("{name}: &{items:?}, "));
+    let switches = switches.map(|(name, is_on)| format!("{name}: {is_on}, "));
     Ok(format!(
-        "Reviewed {{ variables: &{variables:?}, settings: {settings}, passed_on: &{passed_on:?}, resources: {resources}, \
-         programs: &{programs:?}, folders: &{folders:?}, least_memory: {least_memory}, refuses_root: {refuses_root}, \
-         needed_files: &{needed_files:?}, needs_failover: {needs_failover}, needs_data_folder: {needs_data_folder}, \
-         commands: {commands}, shortest: &{shortest:?}, paths: &{paths:?}, tools: &{tools:?}, slow_programs: &{slow_programs:?}, \
-         rewrites_configuration: {rewrites_configuration}, needs_fixed_heap: {needs_fixed_heap} }}"
+        "Reviewed {{ {}{}settings: {settings}, resources: {resources}, commands: {}, shortest: &{shortest:?}, leader_ports: &{:?}, \
+         least_memory: {} }}",
+        lists.concat(),
+        switches.concat(),
+        globs(&entry.commands)?,
+        entry.leader_ports,
+        entry.least_memory
     ))
 }

@@ -475,7 +475,21 @@ pub(crate) struct Reviewed {
     pub(crate) needed_files: Vec<String>,
     pub(crate) least_memory: u32,
     #[serde(default)]
-    pub(crate) refuses_root: bool,
+    pub(crate) clients: Vec<String>,
+    #[serde(default)]
+    pub(crate) client_variables: Vec<String>,
+    #[serde(default)]
+    pub(crate) writable: Vec<String>,
+    #[serde(default)]
+    pub(crate) with_dash: Vec<String>,
+    #[serde(default)]
+    pub(crate) numeric_user: Vec<String>,
+    #[serde(default)]
+    pub(crate) refuses_root: Vec<String>,
+    #[serde(default)]
+    pub(crate) leader_ports: Vec<u16>,
+    #[serde(default)]
+    pub(crate) bash_on_alpine: bool,
     #[serde(default)]
     pub(crate) needs_failover: bool,
     #[serde(default)]

@@ -27,8 +27,22 @@ pub struct Reviewed {
     pub needed_files: &'static [&'static str],
     /// The mebibytes below which a memory limit causes a doubt.
     pub least_memory: u32,
-    /// Whether a server refuses to run as root. Its images then have another user.
-    pub refuses_root: bool,
+    /// Globs over the programs that connect to a server.
+    pub clients: &'static [&'static str],
+    /// The variables with which such a program finds its server.
+    pub client_variables: &'static [&'static str],
+    /// Globs over the places in its images to which a server can write without a volume.
+    pub writable: &'static [&'static str],
+    /// Its official images whose `sh` is dash, unless they are based on Alpine or UBI.
+    pub with_dash: &'static [&'static str],
+    /// Globs over its images whose user is a number other than 0.
+    pub numeric_user: &'static [&'static str],
+    /// Globs over its images whose server refuses to run as root.
+    pub refuses_root: &'static [&'static str],
+    /// The ports that only the leader opens.
+    pub leader_ports: &'static [u16],
+    /// Whether its images that are based on Alpine have bash.
+    pub bash_on_alpine: bool,
     /// Whether the folder for the data must exist before a server starts.
     pub needs_data_folder: bool,
     /// Whether a replica takes over only if another program promotes it.

@@ -2,7 +2,6 @@
 
 use policy::{Disruption, Fact, Statement};
 use workload::container::Role;
-use workload::glob;
 use workload::launch::{Launch, Step};
 
 use super::Subject;
@@ -22,11 +21,8 @@ const HELPERS: [&str; 8] = [
     "vector",
 ];
 
-/// Globs over programs that connect to a server.
-#[rustfmt::skip]
-const CLIENTS: [&str; 12] = [
-    "*-cli", "*ctl", "consul", "curl", "kafka-*", "m*sql*", "mariadb*", "mongo*", "nc", "psql", "vault", "wget",
-];
+/// Programs that connect to any server.
+const GENERAL_CLIENTS: [&str; 3] = ["curl", "nc", "wget"];
 
 /// Programs that only look up a name. It resolves before any member runs.
 const RESOLVING: [&str; 5] = ["nslookup", "getent", "dig", "host", "ping"];
@@ -37,7 +33,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         let doubt = if other.container().role == Role::Init {
             never_ends(subject, other)
                 .or_else(|| waits_for_members(subject, other))
-                .or_else(|| asks_own_pod(other))
+                .or_else(|| asks_own_pod(subject, other))
         } else {
             ends(other)
                 .or_else(|| same_port(subject, other))
@@ -62,8 +58,8 @@ fn is_helper(image: &str) -> bool {
     HELPERS.iter().any(|it| name.contains(it))
 }
 
-fn is_client(step: &Step<'_>) -> bool {
-    CLIENTS.iter().any(|it| glob::matches(it, step.program()))
+fn is_client(subject: &Subject<'_, '_>, step: &Step<'_>) -> bool {
+    GENERAL_CLIENTS.contains(&step.program()) || subject.lists(|it| it.clients, step.program())
 }
 
 fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement> {
@@ -85,13 +81,13 @@ fn never_ends(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement>
 }
 
 /// Returns the doubt if an init container connects to its own pod, in which no server runs yet.
-fn asks_own_pod(init: &Launch<'_>) -> Option<Statement> {
+fn asks_own_pod(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statement> {
     let is_loopback = |word: &String| {
         let host = word.rsplit("//").next().unwrap_or_default();
         let host = host.trim_start_matches("--host=");
         host.starts_with("localhost") || host.starts_with("127.0.0.1")
     };
-    let connects = |step: &Step<'_>| is_client(step) && step.words.iter().any(is_loopback);
+    let connects = |step: &Step<'_>| is_client(subject, step) && step.words.iter().any(is_loopback);
     let container = init.container();
     let may_fail = command(init).contains("||") || command(init).contains('\n');
     (!may_fail && init.steps().iter().any(connects)).then(|| {
@@ -209,9 +205,9 @@ fn waits_for_members(subject: &Subject<'_, '_>, launch: &Launch<'_>) -> Option<S
 
     let mut steps = launch.steps().into_iter();
     steps.find(|step| {
-        let is_check = ["curl", "nc", "wget"].contains(&step.program());
+        let is_check = GENERAL_CLIENTS.contains(&step.program());
         // An init container with a longer script may go on after a failure.
-        let is_check = is_check || is_init && !command.contains('\n') && is_client(step);
+        let is_check = is_check || is_init && !command.contains('\n') && is_client(subject, step);
         let must_pass = has_loop && (is_init || is_check)
             || is_check && !step.is_conditional && !command.contains("||");
         must_pass

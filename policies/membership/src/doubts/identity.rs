@@ -1,6 +1,7 @@
 //! Doubts about the identity of a member: it is the same in all pods, or changes with each.
 
 use policy::{Disruption, Fact, Statement};
+use workload::catalogue::topic;
 use workload::launch::Given;
 use workload::member::{POD_INDEX, POD_NAME};
 
@@ -8,15 +9,15 @@ use super::Subject;
 
 /// The endings of the names of settings that tell the members apart.
 #[rustfmt::skip]
-const ENDINGS: [&str; 10] = [
-    "broker.id", "etcd.name", "my.id", "node.address", "node.id", "node.name", "nodename", "server.id", "server.name", "announce.ip",
+const ENDINGS: [&str; 9] = [
+    "broker.id", "my.id", "node.address", "node.id", "node.name", "nodename", "server.id", "server.name", "announce.ip",
 ];
 
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     if !subject.has_peers() || subject.system.reviewed().is_none() {
         return Vec::new();
     }
-    let identities = subject.settings().filter(|it| is_identity(it));
+    let identities = subject.settings().filter(|it| is_identity(subject, it));
     let doubts = identities.filter_map(|given| {
         let problem = problem(subject, given)?;
         let reason = format!("{} {problem}", given.name);
@@ -30,10 +31,15 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     doubts.chain(first_ordinal(subject)).collect()
 }
 
-fn is_identity(given: &Given<'_>) -> bool {
+fn is_identity(subject: &Subject<'_, '_>, given: &Given<'_>) -> bool {
     let is_flag = given.name.starts_with('-') && ["name", "node"].contains(&given.words.as_str());
     let has_ending = ENDINGS.iter().any(|it| given.words.ends_with(it));
-    is_flag || has_ending && !given.has_word(&["leader", "tls"])
+    let names = subject
+        .system
+        .setting(topic::IDENTITY)
+        .map_or(&[][..], |it| it.names);
+    let is_listed = names.iter().any(|name| name.name() == given.name);
+    is_flag || is_listed || has_ending && !given.has_word(&["leader", "tls"])
 }
 
 fn problem(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<&'static str> {

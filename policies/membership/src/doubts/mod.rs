@@ -19,15 +19,12 @@ mod users;
 mod variables;
 
 use policy::{Review, Statement};
-use workload::catalogue::System;
 use workload::catalogue::words::AUXILIARY;
+use workload::catalogue::{Reviewed, System};
 use workload::launch::{Given, Launch, Traces};
 
 /// The most doubts of one kind about one container.
 const MOST_DOUBTS: usize = 12;
-
-/// The variables with which the commands of probes and hooks find their own server.
-const FOR_CLIENTS: [&str; 3] = ["BAO_ADDR", "CONSUL_HTTP_ADDR", "VAULT_ADDR"];
 
 /// A container that runs a system of the catalogue.
 struct Subject<'s, 'a> {
@@ -98,6 +95,12 @@ impl<'a> Subject<'_, 'a> {
         self.members > 1 && !self.service.is_empty()
     }
 
+    /// Returns whether one of the globs that `list` takes from its review matches a text.
+    fn lists(&self, list: fn(&Reviewed) -> &'static [&'static str], text: &str) -> bool {
+        let globs = self.system.reviewed().map_or(&[][..], list);
+        globs.iter().any(|it| workload::glob::matches(it, text))
+    }
+
     /// Returns the user that the manifests give the container.
     fn user(&self) -> Option<i64> {
         let field = "securityContext.runAsUser";
@@ -116,8 +119,10 @@ impl<'a> Subject<'_, 'a> {
     fn settings(&self) -> impl Iterator<Item = &Given<'a>> {
         let review = self.system.reviewed();
         self.given.iter().filter(move |given| {
-            let is_read = review.is_none_or(|it| it.has_variable(&given.name));
-            !given.is_variable || is_read && !FOR_CLIENTS.contains(&given.name.as_str())
+            let name = given.name.as_str();
+            let is_read =
+                |it: &Reviewed| it.has_variable(name) && !it.client_variables.contains(&name);
+            !given.is_variable || review.is_none_or(is_read)
         })
     }
 

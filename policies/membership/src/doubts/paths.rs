@@ -28,10 +28,14 @@ const WITHOUT_DATA: [&str; 16] = [
 /// Globs over the files that a container can read without a volume.
 #[rustfmt::skip]
 const PROVIDED: [&str; 6] = ["/etc/ssl/*", "/etc/pki/*", "/var/run/secrets/*", "/run/secrets/*", "/opt/bitnami/*", "/dev/*"];
-/// Globs over the places in which images let their servers write.
-#[rustfmt::skip]
-const WRITABLE: [&str; 9] = [
-    "/tmp*", "/dev/*", "/proc/*", "/opt/*", "/bitnami*", "/var/lib/*", "/var/log/*", "/var/run/mysqld*", "/var/run/postgresql*",
+/// Globs over the places in which most images let their servers write.
+const WRITABLE: [&str; 6] = [
+    "/tmp*",
+    "/dev/*",
+    "/proc/*",
+    "/opt/*",
+    "/bitnami*",
+    "/var/lib/*",
 ];
 
 /// Each path costs a search in all scripts.
@@ -90,6 +94,11 @@ impl Setting<'_, '_, '_> {
         names.any(|name| self.given.words.ends_with(&dotted(name.name())))
     }
 
+    /// Returns whether the images of the system let a server write there.
+    fn is_in_image(&self) -> bool {
+        self.subject.lists(|it| it.writable, self.path)
+    }
+
     /// Returns whether a script may create the path, or edit the setting.
     fn may_be_prepared(&self) -> bool {
         let parent = self.path.rsplit_once('/').map_or("", |(parent, _)| parent);
@@ -119,7 +128,7 @@ impl Setting<'_, '_, '_> {
         let problem = match launch.mount_of(self.path) {
             _ if launch.is_read_only(self.path) => "a folder that is read-only",
             _ if self.may_be_prepared() || is_bitnami || is_in(self.path, "/tmp") => return None,
-            None if self.subject.user()? != 0 => {
+            None if self.subject.user()? != 0 && !self.is_in_image() => {
                 "a folder in no volume, which the user may be unable to create"
             }
             Some(mount)
@@ -159,13 +168,19 @@ impl Setting<'_, '_, '_> {
         }
         let (parent, _) = self.path.rsplit_once('/')?;
         let is_file = !self.given.has_word(&["*dir", "dirs"]);
+        let is_for_temporary_files = self.given.has_word(&["tmpdir"]);
         let problem = match launch.mount_of(self.path) {
             _ if launch.is_read_only(self.path) => "a place that is read-only",
             _ if self.may_be_prepared() => return None,
             Some(mount) if is_file && parent.len() > mount.len() => {
                 "a file in a folder that a new volume lacks"
             }
-            None if !WRITABLE.iter().any(|it| glob::matches(it, self.path)) => {
+            Some(mount) if is_for_temporary_files && self.path.trim_end_matches('/') != mount => {
+                "a folder that a new volume lacks"
+            }
+            None if !WRITABLE.iter().any(|it| glob::matches(it, self.path))
+                && !self.is_in_image() =>
+            {
                 "a place in no volume, to which the server may be unable to write"
             }
             _ => return None,

@@ -12,17 +12,6 @@ use super::{AUXILIARY, Subject};
 
 pub(super) const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
-/// Usual names of the main port of a container.
-const FOR_CLIENTS: [&str; 7] = [
-    "amqp",
-    "client",
-    "mongodb",
-    "mysql",
-    "nats",
-    "postgresql",
-    "redis",
-];
-
 pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     let ports = subject.launch.container().ports().unwrap_or_default();
     let declared = ports
@@ -145,7 +134,7 @@ fn opened_twice(subject: &Subject<'_, '_>) -> Option<Statement> {
 
             rivals.any(|other| ports(other).contains(port))
                 || is_of_members && (is_auxiliary || given.words.starts_with("listeners."))
-                || is_auxiliary && names.clone().any(|name| FOR_CLIENTS.contains(&name))
+                || is_auxiliary && names.clone().any(|name| name == "client")
                 || purpose.is_some_and(|purpose| {
                     names.any(|name| name.starts_with("http") && !purpose.starts_with("http"))
                 })
@@ -253,6 +242,9 @@ fn closed_to_probe(
                 .iter()
                 .any(|it| i32::from(*it) == *port)
         });
+        let of_leader = subject.system.reviewed()?.leader_ports;
+        let for_members = for_members
+            .or(in_fields[0].filter(|port| of_leader.iter().any(|it| i32::from(*it) == *port)));
         let mut ports = in_fields.into_iter().flatten().chain(in_command);
 
         let port = for_members.or_else(|| ports.find(|port| !is_named(*port)))?;

@@ -37,7 +37,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         misplaced_file(launch),
     ];
     let all = [launch].into_iter().chain(subject.traces.others());
-    let of_each = all.flat_map(|it| COMMANDS.map(|field| cannot_execute(it, field)));
+    let of_each = all.flat_map(|it| COMMANDS.map(|field| cannot_execute(subject, it, field)));
     own.into_iter().chain(of_each).flatten().collect()
 }
 
@@ -171,16 +171,19 @@ fn is_misread(arguments: &[&str]) -> bool {
     }
 }
 
-fn cannot_execute(launch: &Launch<'_>, field: &'static str) -> Option<Statement> {
+fn cannot_execute(
+    subject: &Subject<'_, '_>,
+    launch: &Launch<'_>,
+    field: &'static str,
+) -> Option<Statement> {
     let container = launch.container();
     let command = container.node.dig(field).ok()?;
     let words = command.strings().ok()?;
     let program = *words.first()?;
-    let lacks_bash = ["alpine", "busybox"]
-        .iter()
-        .any(|it| container.image.rsplit('/').next().is_some_and(|name| name.contains(it)))
-        // The official images of these have it for their start scripts.
-        && !["postgres", "rabbitmq"].iter().any(|it| container.image.contains(it));
+    let name = container.image.rsplit('/').next().unwrap_or_default();
+    let has_bash =
+        subject.system.reviewed()?.bash_on_alpine && subject.system.is_named_by(container.image);
+    let lacks_bash = (name.contains("alpine") || name.contains("busybox")) && !has_bash;
 
     let (problem, settle) = if launch.file_mode(program).is_some_and(|it| it & 0o111 == 0) {
         (

@@ -7,15 +7,6 @@ use workload::launch::Launch;
 
 use super::Subject;
 
-/// The official images whose `sh` is dash, unless they are based on Alpine or UBI.
-const WITH_DASH: [&str; 6] = [
-    "mariadb",
-    "mongo",
-    "postgres",
-    "rabbitmq",
-    "redis",
-    "zookeeper",
-];
 /// Globs over lines that dash refuses.
 const OF_BASH: [&str; 5] = ["*[[ *", "*${*: -*", "*<<<*", "function *", "source *"];
 
@@ -31,7 +22,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     .join("\n");
 
     let problems = [
-        of_bash(launch, &words, &script),
+        of_bash(subject, &words, &script),
         unset_is_error(&script),
         quoted_flags(launch, &script),
         ignores_state(&script),
@@ -48,9 +39,14 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
 /// The fault of a script, and the change that removes it.
 type Doubt = (&'static str, &'static str);
 
-fn of_bash(launch: &Launch<'_>, words: &[&str], script: &str) -> Option<Doubt> {
-    let image = launch.container().image;
-    let has_dash = WITH_DASH.iter().any(|it| is_official(it, image))
+fn of_bash(subject: &Subject<'_, '_>, words: &[&str], script: &str) -> Option<Doubt> {
+    let image = subject.launch.container().image;
+    let has_dash = subject
+        .system
+        .reviewed()?
+        .with_dash
+        .iter()
+        .any(|it| is_official(it, image))
         && !image.contains("alpine")
         && !image.contains("ubi");
     let runs_sh = words.first()?.rsplit('/').next() == Some("sh");

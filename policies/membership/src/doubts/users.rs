@@ -3,7 +3,6 @@
 use policy::{Fact, Statement};
 use serde_json::Value;
 use workload::Node;
-use workload::catalogue::is_before;
 use workload::launch::Launch;
 
 use super::Subject;
@@ -23,11 +22,6 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
         Some(Statement::unknown(Fact::Running, reason, settle).at(launch.container().node.path()))
     });
     doubts.collect()
-}
-
-/// Returns whether an image is an Elasticsearch before this version. These start as root.
-fn is_old(image: &str, version: &str) -> bool {
-    image.contains("elasticsearch") && is_before(image, version)
 }
 
 /// The fault of a container, and the change that removes it.
@@ -54,8 +48,7 @@ impl User<'_, '_> {
         let image = self.launch.container().image;
         let is_known = subject.system.is_named_by(image) && !image.contains("exporter")
             || image.contains("busybox");
-        let has_number = subject.system.reviewed()?.refuses_root && !is_old(image, "8.8")
-            || ["bitnami", "percona"].iter().any(|it| image.contains(it));
+        let has_number = image.contains("bitnami") || subject.lists(|it| it.numeric_user, image);
         let must_show = *self.field("securityContext.runAsNonRoot")? == true;
 
         (must_show && self.number().is_none() && is_known && !has_number).then_some((
@@ -68,9 +61,8 @@ impl User<'_, '_> {
         let container = self.launch.container();
         let is_server = container.name == subject.launch.container().name;
         // The start scripts of these images change the user.
-        let is_refused = subject.system.reviewed()?.refuses_root
-            && !container.image.contains("bitnami")
-            && !is_old(container.image, "8.0");
+        let is_refused = subject.lists(|it| it.refuses_root, container.image)
+            && !container.image.contains("bitnami");
         (is_server && is_refused && self.number()? == 0).then_some((
             "runs as root, which the server refuses",
             "run it as another user",

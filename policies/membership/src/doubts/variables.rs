@@ -5,6 +5,7 @@ use workload::launch::Given;
 
 use super::Subject;
 use super::identity::references;
+use super::ports::PROBES;
 
 /// The endings of the names of settings that all members must share.
 const SHARED: [&str; 13] = [
@@ -199,14 +200,27 @@ fn other_name(subject: &Subject<'_, '_>, given: &Given<'_>) -> Option<Statement>
         [_, name, _] => Some(name),
         _ => None,
     });
-    // A start script asks for the primary by that name.
+    // A start script or a probe asks for the primary by that name.
     let scripts = subject.servers.iter().flat_map(|it| it.steps());
     let asked = scripts.filter_map(|step| {
         let mut words = step.words.into_iter();
         words.find(|word| word.ends_with("-addr-by-name"))?;
         words.next().filter(|name| !name.contains('$'))
     });
-    let asked: Vec<String> = asked.collect();
+    let probes = PROBES.map(|field| {
+        subject
+            .launch
+            .container()
+            .node
+            .get(field)?
+            .strings_at("exec.command")
+    });
+    let probes = probes.into_iter().flatten().filter_map(|words| {
+        let command = words.join(" ");
+        let name = command.split_once("ckquorum ")?.1.split(' ').next()?;
+        (!name.contains('$')).then(|| name.to_owned())
+    });
+    let asked: Vec<String> = asked.chain(probes).collect();
     let used = used.chain(asked.iter().map(String::as_str));
     let is_declared = |name: &str| {
         subject

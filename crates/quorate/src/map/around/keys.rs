@@ -52,6 +52,12 @@ fn missing_in(source: &Source, around: &Around<'_>, workload: &Workload<'_>) -> 
         }
     }
 
+    if workload.created.is_some() {
+        let resource = around.applied.resource(workload.position, true);
+        let references = references(Node::root(around.applied.value(resource)), source);
+        needed.extend(references.into_iter().map(|it| (it, it)));
+    }
+
     let missing = |(reference, item): &(Node<'_>, Node<'_>)| {
         let (name, key) = (
             reference
@@ -82,4 +88,24 @@ fn missing_in(source: &Source, around: &Around<'_>, workload: &Workload<'_>) -> 
         Some(Statement::unknown(Fact::Running, reason, "add the key").at(item.path()))
     };
     needed.iter().filter_map(missing).collect()
+}
+
+/// Returns the fields of a custom resource that name a key as the variables of a pod do.
+fn references<'a>(resource: Node<'a>, source: &Source) -> Vec<Node<'a>> {
+    let wanted = source.of_variable.trim_start_matches("valueFrom.");
+    let (mut found, mut open) = (Vec::new(), Vec::from_iter(resource.get("spec")));
+    while let Some(node) = open.pop() {
+        open.extend(node.items().unwrap_or_default());
+        for key in node
+            .object()
+            .ok()
+            .flatten()
+            .into_iter()
+            .flat_map(|it| it.keys())
+        {
+            let list = if key == wanted { &mut found } else { &mut open };
+            list.extend(node.entry(key));
+        }
+    }
+    found
 }

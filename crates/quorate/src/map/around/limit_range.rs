@@ -103,7 +103,7 @@ fn below_the_request(
 /// Returns what an item of this `type` compares with its bounds.
 fn usages(kind: &str, resource: &str, workload: &Workload<'_>) -> Vec<Usage> {
     match kind {
-        "Container" => resources::containers(workload)
+        "Container" => requested::containers(workload)
             .into_iter()
             .map(|(owner, container)| Usage {
                 owner,
@@ -119,7 +119,7 @@ fn usages(kind: &str, resource: &str, workload: &Workload<'_>) -> Vec<Usage> {
         }],
         "PersistentVolumeClaim" => {
             // Both bounds are about the request of a claim.
-            let claims = resources::claims(workload).into_iter();
+            let claims = requested::claims(workload).into_iter();
             let sizes = claims.map(|claim| claim.size.filter(|_| resource == "storage"));
             sizes
                 .map(|size| Usage {

@@ -15,9 +15,12 @@ const MEBIBYTE: Amount = ONE << 20;
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     if workload.created.is_some() {
         let part = workload.part.iter();
-        return part
-            .flat_map(|it| of_operator(around, workload, it))
-            .collect();
+        let of_part = part.flat_map(|it| of_operator(around, workload, it));
+        let beside_others = affinity(&workload.pod)
+            .ok()
+            .flatten()
+            .filter(|_| around.members() > 1);
+        return of_part.chain(beside_others).collect();
     }
     workload.object.states(Fact::Running, || {
         let mut all = vec![

@@ -6,6 +6,7 @@ use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::requested;
 use crate::map::around::resources::{self, Amount, ONE};
 
 /// Separates the name of a `StorageClass` from the resource that a quota limits for it.
@@ -74,7 +75,7 @@ impl Limit<'_> {
             return None;
         }
 
-        let mut containers = resources::containers(workload).into_iter();
+        let mut containers = requested::containers(workload).into_iter();
         let (owner, _) = containers.find(|(_, it)| resources::own(it, list, name).is_none())?;
         let reason = format!(
             "{} refuses pods without {list}.{name}, and {owner} has none",
@@ -131,7 +132,7 @@ impl Limit<'_> {
             Some((class, resource)) => (Some(class), resource),
             None => (None, self.resource),
         };
-        let claims = resources::claims(workload).into_iter();
+        let claims = requested::claims(workload).into_iter();
         let claims = claims.filter(|claim| class.is_none() || claim.class == class);
 
         match resource {
@@ -140,7 +141,7 @@ impl Limit<'_> {
             "requests.storage" => claims.filter_map(|claim| claim.size).sum(),
             _ => {
                 let (list, name) = self.field();
-                resources::of_pod(workload, list, name).unwrap_or(0)
+                requested::amount(workload, list, name).unwrap_or(0)
             }
         }
     }
@@ -149,7 +150,7 @@ impl Limit<'_> {
 /// Returns whether all scopes of a quota match the pods of a workload. Scopes about affinity and volumes count as no match.
 fn is_in_scope(quota: &Node<'_>, workload: &Workload<'_>) -> Result<bool, FieldError> {
     let has_resources = ["requests", "limits"].into_iter().any(|list| {
-        let has = |name| resources::of_pod(workload, list, name).is_some_and(|amount| amount > 0);
+        let has = |name| requested::amount(workload, list, name).is_some_and(|amount| amount > 0);
         has("cpu") || has("memory")
     });
     let class = workload

@@ -1,9 +1,10 @@
-//! The resources and the claims that a custom resource asks for, for each pod of one of its parts.
+//! The resources and the claims of each pod of a workload. For the pods of an operator, they are in a part of the custom resource.
 //!
 //! Operators use a few names for these fields, so it finds them by name. It misses those below other names.
 
 use workload::Node;
 
+use crate::map::around::objects::Workload;
 use crate::map::around::resources::{self, Amount};
 
 /// The fields of a part that describe a claim, or a list of them.
@@ -47,7 +48,7 @@ impl<'a> Claim<'a> {
 }
 
 /// Returns the claims of a part that have a size.
-pub(super) fn claims<'a>(part: &Node<'a>) -> Vec<Claim<'a>> {
+fn of_part<'a>(part: &Node<'a>) -> Vec<Claim<'a>> {
     let fields = CLAIMS.into_iter().filter_map(|it| part.dig(it).ok());
     let fields = fields.flat_map(|field| field.items().unwrap_or_else(|_| vec![field]));
     let claim = |field: Node<'a>| {
@@ -72,4 +73,38 @@ pub(super) fn server<'a>(part: &Node<'a>) -> Option<Node<'a>> {
         .ok()?
         .into_iter();
     containers.find(|it| it.value_at("resources").is_some())
+}
+
+/// Returns the size and the class of each claim of a pod.
+pub(super) fn claims<'a>(workload: &Workload<'a>) -> Vec<Claim<'a>> {
+    match &workload.part {
+        Some(part) => of_part(part),
+        None => resources::claim_templates(workload)
+            .iter()
+            .map(Claim::of_spec)
+            .collect(),
+    }
+}
+
+/// Returns the containers whose resources are known, each with its name for a sentence.
+pub(super) fn containers<'a>(workload: &Workload<'a>) -> Vec<(String, Node<'a>)> {
+    if workload.created.is_some() {
+        let own = workload.part.as_ref().and_then(server);
+        return Vec::from_iter(own.map(|it| ("the server".to_owned(), it)));
+    }
+    let all = workload.containers.iter();
+    all.map(|it| (format!("the container {}", it.name), it.node))
+        .collect()
+}
+
+/// Returns the amount of `resource` in the `requests` or `limits` of a pod, or of the server that an operator puts into it.
+pub(super) fn amount(
+    workload: &Workload<'_>,
+    list: &'static str,
+    resource: &str,
+) -> Option<Amount> {
+    match &workload.part {
+        Some(part) => resources::own(&server(part)?, list, resource),
+        None => resources::of_pod(workload, list, resource),
+    }
 }

@@ -7,7 +7,6 @@ use workload::quantity::Quantity;
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::Workload;
-use crate::map::around::requested::{self, Claim};
 
 /// An amount in thousandths of its unit.
 pub(super) type Amount = i128;
@@ -40,9 +39,6 @@ pub(super) fn of_pod(
     if let Some(amount) = own(&workload.pod, list, resource) {
         return Some(amount);
     }
-    if let Some(part) = &workload.part {
-        return own(&requested::server(part)?, list, resource);
-    }
 
     // An init container runs only beside the sidecars before it, and these come first in the list.
     let (mut running, mut peak) = (0, None);
@@ -64,27 +60,5 @@ pub(super) fn claim_templates<'a>(workload: &Workload<'a>) -> Vec<Node<'a>> {
     let templates = templates.unwrap_or_default().into_iter();
     templates
         .filter_map(|template| template.get("spec").ok())
-        .collect()
-}
-
-/// Returns the size and the class of these claims, also for the pods of an operator.
-pub(super) fn claims<'a>(workload: &Workload<'a>) -> Vec<Claim<'a>> {
-    match &workload.part {
-        Some(part) => requested::claims(part),
-        None => claim_templates(workload)
-            .iter()
-            .map(Claim::of_spec)
-            .collect(),
-    }
-}
-
-/// Returns the containers whose resources are known, each with its name for a sentence.
-pub(super) fn containers<'a>(workload: &Workload<'a>) -> Vec<(String, Node<'a>)> {
-    if workload.created.is_some() {
-        let server = workload.part.as_ref().and_then(requested::server);
-        return Vec::from_iter(server.map(|it| ("the server".to_owned(), it)));
-    }
-    let all = workload.containers.iter();
-    all.map(|it| (format!("the container {}", it.name), it.node))
         .collect()
 }

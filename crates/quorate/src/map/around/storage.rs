@@ -7,8 +7,7 @@ use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
 use crate::map::around::objects::{Around, Object, Workload};
-use crate::map::around::requested::Claim;
-use crate::map::around::resources;
+use crate::map::around::requested::{self, Claim};
 
 const API_VERSION: &str = "storage.k8s.io/v1";
 const IS_DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
@@ -61,7 +60,7 @@ pub(super) fn zones(around: &Around<'_>, workload: &Workload<'_>) -> Option<i64>
 
 /// Returns the classes in the input that the claims of a workload name or get by default.
 fn classes<'a>(around: &Around<'a>, workload: &Workload<'a>) -> Vec<Object<'a>> {
-    let mut claims = resources::claims(workload);
+    let mut claims = requested::claims(workload);
     for volume in workload.pod.items_at("volumes").unwrap_or_default() {
         let name = volume
             .text_at("persistentVolumeClaim.claimName")
