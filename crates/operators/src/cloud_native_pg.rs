@@ -84,6 +84,7 @@ pub(crate) fn models() -> Vec<Model> {
         .reading(&[
             "spec.affinity",
             "spec.enablePDB",
+            "spec.failoverDelay",
             "spec.inheritedMetadata.labels",
             "spec.instances",
             "spec.nodeMaintenanceWindow",
