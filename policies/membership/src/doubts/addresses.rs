@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use policy::{Disruption, Fact, Statement};
 use workload::launch::{Given, OfPod};
 
+use super::ports::PROBES;
 use super::{AUXILIARY, Subject, own_address};
 
 /// Stands for the ordinal of the pod that reads a setting.
@@ -105,6 +106,7 @@ pub(super) fn doubts(subject: &Subject<'_, '_>) -> Vec<Statement> {
     }
 
     let mut doubts = Vec::from_iter(short_list(subject).or_else(|| no_service(subject)));
+    doubts.extend(probes_another(subject));
     let mut namespace = None;
     for given in subject.settings().filter(|it| !it.has_word(&AUXILIARY)) {
         let is_suffix = given.words.ends_with("hostname.suffix");
@@ -159,6 +161,23 @@ fn no_service(subject: &Subject<'_, '_>) -> Option<Statement> {
         Statement::unknown(Fact::OneCluster, reason, "add the headless Service")
             .at_place(&given.place),
     )
+}
+
+/// Returns the doubt if the command of a probe asks the same pod in all members.
+fn probes_another(subject: &Subject<'_, '_>) -> Option<Statement> {
+    PROBES.into_iter().find_map(|field| {
+        let probe = subject.launch.container().node.get(field).ok()?;
+        let command = probe.strings_at("exec.command").ok()?.join(" ");
+        let all = addresses(subject, &command.replace(' ', ","));
+        let mut ordinals = all.iter().filter_map(|it| it.ordinal(subject.set));
+        // A longer script can compare the name with its own.
+        let ordinal = ordinals
+            .find(|it| *it != OWN)
+            .filter(|_| !command.contains('\n'))?;
+
+        let reason = format!("the {field} of each member asks {}-{ordinal}", subject.set);
+        Some(Statement::unknown(Fact::Running, reason, "let it ask its own pod").at(probe.path()))
+    })
 }
 
 /// Returns the doubt if a name looks like that of a member, but no pod has it.

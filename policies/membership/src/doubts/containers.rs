@@ -87,7 +87,15 @@ fn asks_own_pod(subject: &Subject<'_, '_>, init: &Launch<'_>) -> Option<Statemen
         let host = host.trim_start_matches("--host=");
         host.starts_with("localhost") || host.starts_with("127.0.0.1")
     };
-    let connects = |step: &Step<'_>| is_client(subject, step) && step.words.iter().any(is_loopback);
+    let connects = |step: &Step<'_>| {
+        // Without a host, the client of a system asks its own pod.
+        let has_host = step.words.iter().skip(1).any(|it| {
+            it.contains(['.', ':', '$']) || it.starts_with("-h") || it.starts_with("--host")
+        });
+        let repeats =
+            command(init).contains("until ") && subject.lists(|it| it.clients, step.program());
+        is_client(subject, step) && step.words.iter().any(is_loopback) || repeats && !has_host
+    };
     let container = init.container();
     let may_fail = command(init).contains("||") || command(init).contains('\n');
     (!may_fail && init.steps().iter().any(connects)).then(|| {

@@ -20,6 +20,7 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     workload.object.states(Fact::Running, || {
         let all = [
             deadline(&workload.pod)?,
+            other_strategy(&workload.object.node)?,
             file_modes(&workload.pod)?,
             without_limit(workload)?,
             unknown_volume(workload)?,
@@ -28,6 +29,19 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         ];
         Ok(all.into_iter().flatten())
     })
+}
+
+fn other_strategy(set: &Node<'_>) -> Result<Option<Statement>, FieldError> {
+    let field = set.dig("spec.updateStrategy.type")?;
+    let other = field
+        .string()?
+        .filter(|it| !["", "OnDelete", "RollingUpdate"].contains(it));
+    Ok(other.map(|name| {
+        let reason = format!(
+            "the API server may refuse the update strategy {name}, or stop all members at once"
+        );
+        Statement::unknown(Fact::Running, reason, "use RollingUpdate").at(field.path())
+    }))
 }
 
 /// Source: `ValidateStatefulSetSpec` and `ValidatePodTemplateSpecForReplicaSet` in `pkg/apis/apps/validation`.

@@ -1,0 +1,9 @@
+# The strategy is Recreate, as in a Deployment; the StatefulSet is refused, or where it is known all members stop at once.
+# verdict: mongodb update unknown
+# says: the API server may refuse the update strategy Recreate, or stop all members at once
+bundle: ensembles/mongodb-sound.yaml
+changes:
+- from: "  podManagementPolicy: Parallel\n"
+  to: |2
+      podManagementPolicy: Parallel
+      updateStrategy: { type: Recreate }
