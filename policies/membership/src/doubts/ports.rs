@@ -7,7 +7,7 @@ use serde_json::Value;
 use workload::catalogue::topic;
 use workload::launch::Given;
 
-use super::addresses::addresses;
+use super::addresses::{Address, addresses};
 use super::{AUXILIARY, Subject};
 
 pub(super) const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
@@ -191,7 +191,7 @@ fn closed_to_members(
     })
 }
 
-/// Returns the doubt if a probe connects to a port that nothing else names, or sends HTTP to one for members.
+/// Returns the doubt if a probe connects to a port that nothing else names, that is not open to it, or that is for members.
 fn closed_to_probe(
     subject: &Subject<'_, '_>,
     declared: &BTreeSet<i32>,
@@ -243,11 +243,24 @@ fn closed_to_probe(
                 .any(|it| i32::from(*it) == *port)
         });
         let of_leader = subject.system.reviewed()?.leader_ports;
-        let for_members = for_members
+        let closed = for_members
             .or(in_fields[0].filter(|port| of_leader.iter().any(|it| i32::from(*it) == *port)));
+        // The kubelet connects to the address of the pod.
+        let is_on_node =
+            subject.review.pod_spec().ok()?.boolean_at("hostNetwork") == Ok(Some(true));
+        let on_loopback = in_fields.into_iter().flatten().find(|port| {
+            let all = opened
+                .get(port)
+                .map(|it| addresses(subject, &it.value))
+                .unwrap_or_default();
+            let mut own = all.iter().filter(|it| it.port == Some(*port)).peekable();
+            !is_on_node && own.peek().is_some() && own.all(Address::is_loopback)
+        });
         let mut ports = in_fields.into_iter().flatten().chain(in_command);
 
-        let port = for_members.or_else(|| ports.find(|port| !is_named(*port)))?;
+        let port = closed
+            .or(on_loopback)
+            .or_else(|| ports.find(|port| !is_named(*port)))?;
         let reason = format!("the {field} uses port {port}, on which the server may not answer it");
         Some(
             Statement::unknown(
