@@ -1203,10 +1203,12 @@ fn deciding(row: &schema::System) -> Vec<String> {
         ));
     }
     for entry in &row.doubt {
-        let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
+        lines.push(format!("Doubt: {} {}.", entry.why, cite(&entry.source)));
+    }
+    if !row.doubt.is_empty() {
         lines.push(format!(
-            "Doubt: {} {source}. It lowers the map {signs}.",
-            entry.why
+            "[Its file](../crates/workload/catalogue/{}.toml) has the conditions of these doubts.",
+            row.id
         ));
     }
     if let Some(review) = &row.review {
