@@ -1,6 +1,6 @@
 # The start script asks for one of two variables.
 # verdict: zookeeper nodeFails,drain,update unknown
-# says: Bitnami's image exits unless it is told whether clients must log in
+# says: Bitnami's image exits unless a variable says whether clients must log in
 bundle: ensembles/zookeeper-sound.yaml
 changes:
 - from: "zookeeper:3.9.3"

@@ -1203,7 +1203,8 @@ fn deciding(row: &schema::System) -> Vec<String> {
         ));
     }
     for entry in &row.doubt {
-        lines.push(format!("Doubt: {} {}.", entry.why, cite(&entry.source)));
+        let (why, fix, source) = (&entry.why, &entry.fix, cite(&entry.source));
+        lines.push(format!("Doubt: {why} {source}. To settle it, {fix}."));
     }
     if !row.doubt.is_empty() {
         lines.push(format!(
