@@ -231,7 +231,7 @@ annotations:
       required: false
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -405,7 +405,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -432,4 +432,4 @@ annotations:
       - statefulsets/scale
       operations:
       - UPDATE
-digest: sha256:edd3276ec1624889fc741f7fa98b45093496e8fede633d226e96aed5a2e804f7
+digest: sha256:04d9e31600fad0e8c0e046da2e4d2987c212e7ba63c00547888463246de50377

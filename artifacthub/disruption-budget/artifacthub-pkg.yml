@@ -1,7 +1,7 @@
 # The Artifact Hub package of policies/disruption-budget. Written by `cargo xtask generate`, from the files of that folder and CHANGELOG.md.
 version: "0.1.0"
 name: disruption-budget
-displayName: Disruption budget
+displayName: Pod disruption budget
 createdAt: "2026-11-22T00:00:00Z"
 description: A StatefulSet has exactly one PodDisruptionBudget, which lets drains finish and never costs the quorum.
 logoPath: ../logo.svg
@@ -271,8 +271,8 @@ annotations:
     # The form in which Rancher asks for the settings. Written by cargo xtask generate.
     questions:
     - variable: missing
-      label: Missing budget
-      description: The effect of a missing budget. In a cluster, users often create the budget after the StatefulSet, so the default is a warning. A dry run always warns.
+      label: Missing PodDisruptionBudget
+      description: The effect of a missing PodDisruptionBudget. In a cluster, users often create the PDB after the StatefulSet, so the default is a warning. A dry run always warns.
       group: Settings
       type: enum
       default: warn
@@ -280,8 +280,8 @@ annotations:
       - warn
       - deny
     - variable: onDelete
-      label: Deletion of a budget
-      description: The effect of deleting a budget that a running StatefulSet needs. With deny, an uninstall that deletes the budget first needs a second try.
+      label: Deletion of a PodDisruptionBudget
+      description: The effect of deleting a PodDisruptionBudget that a running StatefulSet needs. With deny, an uninstall that deletes the PDB first needs a second try.
       group: Settings
       type: enum
       default: warn
@@ -290,7 +290,7 @@ annotations:
       - deny
     - variable: unmanagedPods
       label: Pods without a controller
-      description: The treatment of pods without a controller. If a budget selects such a pod, it allows one more eviction. count takes them into account, and looks up all pods of the namespace.
+      description: The treatment of pods without a controller. If a PodDisruptionBudget selects such a pod, it allows one more eviction. count takes them into account, and looks up all pods of the namespace.
       group: Settings
       type: enum
       default: ignore
@@ -299,7 +299,7 @@ annotations:
       - count
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -467,7 +467,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -523,4 +523,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:7b453314b7ac68f9d285e7419d955588093bad24cfd351baadcee255cf0ad74e
+digest: sha256:08bdff500dd4debf9b2c322199c4164315383fbbcafa8ed054346c31c5ce73ab

@@ -227,7 +227,7 @@ annotations:
     questions:
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -395,7 +395,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -440,4 +440,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:54dfc002b880406886821ca0b3c1cdbd9d303f245295b63c08504960a8d24c42
+digest: sha256:95f5880a25ad68bc36a9fc3c3fde53871809b04d0c7f68a1d9fdff7edebe81b2

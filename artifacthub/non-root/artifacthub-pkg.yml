@@ -408,7 +408,7 @@ annotations:
         max: 2147483647
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -582,7 +582,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -633,4 +633,4 @@ annotations:
       - pods/ephemeralcontainers
       operations:
       - UPDATE
-digest: sha256:287db1147997e55a20753ab22c6c3075edaf898b0f5c00f097028688bc010b74
+digest: sha256:ca7f547b06cb5bc8d7dcbe878a3ff5c30cd3e823700e97d426c53509d697e0d4

@@ -272,7 +272,7 @@ annotations:
         required: false
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -446,7 +446,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -483,4 +483,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:03df6bbdc0eb0c48e39adc1176b0a1214b30ff8536303c45e04f7a0848a67fcc
+digest: sha256:cca57388c76554c486cae18596f0a51ce79a718901d66333f1c20fa3ef332f71

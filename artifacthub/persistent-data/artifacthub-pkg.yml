@@ -229,7 +229,7 @@ annotations:
     questions:
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -397,7 +397,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -442,4 +442,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:7658cc0f1bd9c9d70110d04f82b42a8a7e3f35f628542edc8fcfd88b00788a04
+digest: sha256:770d8878741fe22f8d8a5d5bfae891eb2ac2bf8737843cb0a269673449352b8a

@@ -628,7 +628,7 @@ annotations:
       - deny
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -796,7 +796,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -829,4 +829,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:797aa63c77eb3c93ff78ba07c889d9627c1e525681c8a839a9f8317617cbee41
+digest: sha256:6d7cfda947196e73bf513d5edc1e1cd720a4d42a564601a55055533cfadf39d1

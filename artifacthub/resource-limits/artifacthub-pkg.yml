@@ -392,7 +392,7 @@ annotations:
       max: 90
     - variable: preset
       label: Preset
-      description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+      description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
       group: Shared settings
       type: enum
       default: default
@@ -566,7 +566,7 @@ annotations:
           description: The labels, all of which must match.
           type: map[
     - variable: lookUps
-      label: Look-ups
+      label: Lookups
       description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
       group: Shared settings
       type: enum
@@ -617,4 +617,4 @@ annotations:
       - pods/resize
       operations:
       - UPDATE
-digest: sha256:4dccd43e31d8be8987fcf623620a720feb51aafb52abcf58f1899c086c85337b
+digest: sha256:cc0991fc4933dde01da4c65980a68c7619f8fa697df8fab4e1b4c13692857584

@@ -39,5 +39,5 @@ annotations:
 # The generated part ends here.
   io.kubewarden.policy.severity: high
   io.kubewarden.policy.category: Reliability
-  io.artifacthub.displayName: Disruption budget
+  io.artifacthub.displayName: Pod disruption budget
   io.artifacthub.keywords: quorum, high availability, statefulset, pdb, poddisruptionbudget, drain, eviction, zookeeper, etcd, kafka, mongodb, rabbitmq, galera, redis

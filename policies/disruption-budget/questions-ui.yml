@@ -1,8 +1,8 @@
 # The form in which Rancher asks for the settings. Written by cargo xtask generate.
 questions:
 - variable: missing
-  label: Missing budget
-  description: The effect of a missing budget. In a cluster, users often create the budget after the StatefulSet, so the default is a warning. A dry run always warns.
+  label: Missing PodDisruptionBudget
+  description: The effect of a missing PodDisruptionBudget. In a cluster, users often create the PDB after the StatefulSet, so the default is a warning. A dry run always warns.
   group: Settings
   type: enum
   default: warn
@@ -10,8 +10,8 @@ questions:
   - warn
   - deny
 - variable: onDelete
-  label: Deletion of a budget
-  description: The effect of deleting a budget that a running StatefulSet needs. With deny, an uninstall that deletes the budget first needs a second try.
+  label: Deletion of a PodDisruptionBudget
+  description: The effect of deleting a PodDisruptionBudget that a running StatefulSet needs. With deny, an uninstall that deletes the PDB first needs a second try.
   group: Settings
   type: enum
   default: warn
@@ -20,7 +20,7 @@ questions:
   - deny
 - variable: unmanagedPods
   label: Pods without a controller
-  description: The treatment of pods without a controller. If a budget selects such a pod, it allows one more eviction. count takes them into account, and looks up all pods of the namespace.
+  description: The treatment of pods without a controller. If a PodDisruptionBudget selects such a pod, it allows one more eviction. count takes them into account, and looks up all pods of the namespace.
   group: Settings
   type: enum
   default: ignore
@@ -29,7 +29,7 @@ questions:
   - count
 - variable: preset
   label: Preset
-  description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+  description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
   group: Shared settings
   type: enum
   default: default
@@ -197,7 +197,7 @@ questions:
       description: The labels, all of which must match.
       type: map[
 - variable: lookUps
-  label: Look-ups
+  label: Lookups
   description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
   group: Shared settings
   type: enum

@@ -199,7 +199,7 @@ questions:
   max: 90
 - variable: preset
   label: Preset
-  description: The set of defaults. strict requires an odd count, a budget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
+  description: The set of defaults. strict requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
   group: Shared settings
   type: enum
   default: default
@@ -373,7 +373,7 @@ questions:
       description: The labels, all of which must match.
       type: map[
 - variable: lookUps
-  label: Look-ups
+  label: Lookups
   description: The objects that a policy lists to check another one. namespace lists those of its namespace. cluster lists those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and namespace.
   group: Shared settings
   type: enum

@@ -1,6 +1,7 @@
 # What the bad term is for nobody knows: it stays.
 expect: accept
 settings: { mutate: true }
+says: ['anti-affinity added an entry with labelSelector and topologyKey "kubernetes.io/hostname" to spec.template.spec.affinity']
 mutated:
   spec:
     template:

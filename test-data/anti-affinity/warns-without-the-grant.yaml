@@ -1,7 +1,7 @@
 # A scale cannot be judged without the set; silence would look like consent.
 expect: accept
 says:
-- "did not judge this"
+- "could not check this object"
 - "apps/v1 StatefulSet"
 scale: { from: 1, to: 3 }
 lookups: false

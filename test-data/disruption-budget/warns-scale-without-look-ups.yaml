@@ -2,7 +2,7 @@
 expect: accept
 lookups: false
 scale: { from: 3, to: 5 }
-says: ["disruption-budget did not judge this: this policy may not look up apps/v1 StatefulSet zk; grant it"]
+says: ["disruption-budget could not check this object: this policy may not look up apps/v1 StatefulSet zk; grant it"]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

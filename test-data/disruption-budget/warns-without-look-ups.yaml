@@ -1,7 +1,7 @@
 # The same for the set itself.
 expect: accept
 lookups: false
-says: ["disruption-budget did not judge this", "contextAwareResources"]
+says: ["disruption-budget could not check this object", "contextAwareResources"]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

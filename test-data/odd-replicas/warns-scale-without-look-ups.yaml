@@ -2,7 +2,7 @@
 expect: accept
 lookups: false
 scale: { from: 3, to: 4 }
-says: ["odd-replicas did not judge this", "contextAwareResources"]
+says: ["odd-replicas could not check this object", "contextAwareResources"]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -3,7 +3,7 @@ expect: deny
 findings:
 - error cannot-rejoin /spec/template/spec/containers/0/volumeMounts
 says:
-- set KAFKA_LOG_DIRS to a folder inside a volume
+- set KAFKA_LOG_DIRS to a directory inside a volume
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -14,7 +14,7 @@ findings:
 - error missing-limit /spec/containers/9/resources/limits/memory
 says:
 - 'set its limit to 512Mi'
-- 'the heap or cache takes more than 80% of the memory limit of container "jvm"'
+- 'the heap or cache takes 1024Mi, more than 80% of the 512Mi memory limit of container "jvm"'
 ---
 apiVersion: v1
 kind: Pod

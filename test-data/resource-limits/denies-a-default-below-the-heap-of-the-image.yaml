@@ -5,7 +5,7 @@ findings:
 - error missing-request /spec/template/spec/containers/0/resources/requests/cpu
 - error missing-limit /spec/template/spec/containers/0/resources/limits/memory
 says:
-- 'the policy''s defaults do not fit: with them, the default heap of the image takes more than 80% of the memory limit'
+- 'the policy''s defaults do not fit: with them, the default heap of the image takes 1000Mi, more than 80% of the 512Mi memory limit'
 - 'needs a memory limit of 1250Mi'
 ---
 apiVersion: apps/v1

@@ -449,7 +449,7 @@ impl<'a> Lookups<'a> {
         if answers.len() >= MOST_LOOK_UPS {
             return Err(LookupError::Unavailable {
                 what: question,
-                text: format!("this request needs more than {MOST_LOOK_UPS} look-ups"),
+                text: format!("this request needs more than {MOST_LOOK_UPS} lookups"),
             });
         }
 

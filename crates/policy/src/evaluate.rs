@@ -498,6 +498,6 @@ fn unverified<P: Policy>(owner: &Owner<'_>) -> String {
 fn not_judged<P: Policy>(error: &LookupError) -> Response {
     Response {
         is_incomplete: true,
-        ..Response::remark(format!("{} did not judge this: {error}", P::NAME))
+        ..Response::remark(format!("{} could not check this object: {error}", P::NAME))
     }
 }

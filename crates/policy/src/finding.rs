@@ -583,7 +583,7 @@ impl Violation for KitViolation<'_> {
             ),
             Self::Exempted { policy } => (
                 EXEMPTED,
-                format!("{policy} does not judge this object: it exempts itself"),
+                format!("{policy} skips this object: it exempts itself"),
                 "",
             ),
             Self::ExemptionWithoutReason => (

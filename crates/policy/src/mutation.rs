@@ -68,12 +68,31 @@ fn describe(edit: &Edit, received: &Value) -> String {
     let before = Node::root(received).follow(edit.path()).ok();
     match (edit, before.and_then(|node| node.value())) {
         (Edit::Set { path, value }, Some(before)) => {
-            let (before, after) = (Quote::field(*path, before), shorten(value));
+            let (before, after) = (Quote::field(*path, before), in_words(value));
             format!("changed {path} from {before} to {after}")
         }
-        (Edit::Set { path, value }, None) => format!("set {path} to {}", shorten(value)),
-        (Edit::Append { path, value }, _) => format!("added {} to {path}", shorten(value)),
+        (Edit::Set { path, value }, None) => format!("set {path} to {}", in_words(value)),
+        (Edit::Append { path, value }, _) => format!("added {} to {path}", in_words(value)),
         (Edit::Remove { path }, _) => format!("removed {path}"),
+    }
+}
+
+/// Returns a new value for a sentence. An object is named by its fields: `an entry with type "RuntimeDefault"`.
+fn in_words(value: &Value) -> String {
+    let field = |(name, value): (&String, &Value)| match value {
+        Value::Object(_) | Value::Array(_) => name.clone(),
+        _ => format!("{name} {}", shorten(value)),
+    };
+    match value {
+        Value::Object(fields) if !fields.is_empty() => {
+            let fields: Vec<_> = fields.iter().map(field).collect();
+            format!("an entry with {}", fields.join(" and "))
+        }
+        Value::Array(items) if !items.is_empty() => {
+            let items: Vec<_> = items.iter().map(in_words).collect();
+            items.join(", ")
+        }
+        _ => shorten(value),
     }
 }
 

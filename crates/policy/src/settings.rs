@@ -315,7 +315,7 @@ settings! {
     /// The settings that all policies share.
     #[derive(Clone, PartialEq)]
     pub struct CommonSettings {
-        /// The set of defaults. `strict` requires an odd count, a budget, anti-affinity, non-root, probes and limits of every
+        /// The set of defaults. `strict` requires an odd count, a PodDisruptionBudget, anti-affinity, non-root, probes and limits of every
         /// StatefulSet, also if Quorate does not know its image. Settings that you set yourself take precedence.
         #[setting("preset", "Preset", Kind::Choice(&["default", "strict"]))]
         pub preset: Preset,
@@ -370,7 +370,7 @@ settings! {
         /// The objects that a policy lists to check another one. `namespace` lists those of its namespace. `cluster` lists
         /// those of all namespaces, so that the policy server keeps one connection for each kind, and not one for each kind and
         /// namespace.
-        #[setting("lookUps", "Look-ups", Kind::Choice(&["namespace", OF_CLUSTER]))]
+        #[setting("lookUps", "Lookups", Kind::Choice(&["namespace", OF_CLUSTER]))]
         pub look_ups: String,
     }
 }

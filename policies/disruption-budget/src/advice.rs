@@ -88,14 +88,14 @@ impl Remedy {
             }
             Self::Relabel { pod, then } => {
                 format!(
-                    "change the labels of Pod {pod}, so that the budget does not select it, and {}",
+                    "change the labels of Pod {pod}, so that the PDB does not select it, and {}",
                     then.text()
                 )
             }
             Self::Delete => {
-                "delete the budget; a single pod cannot move without an interruption".to_owned()
+                "delete the PDB; a single pod cannot move without an interruption".to_owned()
             }
-            Self::Wait => "keep the budget if other StatefulSets of the ensemble follow".to_owned(),
+            Self::Wait => "keep the PDB if other StatefulSets of the ensemble follow".to_owned(),
         }
     }
 }

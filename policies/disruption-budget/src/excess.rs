@@ -165,14 +165,14 @@ pub(crate) struct TooManyEvictions {
 impl Words for TooManyEvictions {
     fn reason(&self) -> String {
         let (allows, also) = match (self.forgets, self.budgets > 1) {
-            (false, false) => ("the budget allows", "it also selects"),
-            (false, true) => ("the budgets together allow", "they also select"),
+            (false, false) => ("the PodDisruptionBudget allows", "it also selects"),
+            (false, true) => ("the PodDisruptionBudgets together allow", "they also select"),
             (true, false) => (
-                "the budget does not count a StatefulSet while all its pods are gone, and then allows",
+                "the PodDisruptionBudget does not count a StatefulSet while all its pods are gone, and then allows",
                 "it also selects",
             ),
             (true, true) => (
-                "the budgets do not count a StatefulSet while all its pods are gone, and then allow",
+                "the PodDisruptionBudgets do not count a StatefulSet while all its pods are gone, and then allow",
                 "they also select",
             ),
         };

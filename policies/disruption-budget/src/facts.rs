@@ -39,7 +39,7 @@ fn evicted(protected: &Protected<'_>) -> Statement {
     if let Some(open) = ensemble.budgets.iter().find(is_open) {
         let statement = Statement::unknown(
             Fact::Evicted,
-            "the budget selects pods by labels that they get only while they run",
+            "the PodDisruptionBudget selects pods by labels that they get only while they run",
             "select the pods by the labels of their template",
         );
         return in_budget(statement, open, open.budget.selector_place.0);
@@ -56,7 +56,7 @@ fn evicted(protected: &Protected<'_>) -> Statement {
     let statement = if evicted == 0 || ensemble.overlap.is_some() {
         Statement::at_risk(
             Fact::Evicted,
-            "a budget allows no eviction, so drains wait",
+            "a PodDisruptionBudget allows no eviction, so drains wait",
             fix,
         )
     } else {

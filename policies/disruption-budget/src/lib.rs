@@ -32,16 +32,16 @@ policy::export!(DisruptionBudget);
 policy::settings! {
     /// The settings.
     pub struct DisruptionBudget {
-        /// The effect of a missing budget. In a cluster, users often create the budget after the StatefulSet, so the default is
-        /// a warning. A dry run always warns.
-        #[setting("missing", "Missing budget", Kind::Choice(&["warn", "deny"]))]
+        /// The effect of a missing PodDisruptionBudget. In a cluster, users often create the PDB after the StatefulSet, so the
+        /// default is a warning. A dry run always warns.
+        #[setting("missing", "Missing PodDisruptionBudget", Kind::Choice(&["warn", "deny"]))]
         missing: Action,
-        /// The effect of deleting a budget that a running StatefulSet needs. With `deny`, an uninstall that deletes the budget
-        /// first needs a second try.
-        #[setting("onDelete", "Deletion of a budget", Kind::Choice(&["warn", "deny"]))]
+        /// The effect of deleting a PodDisruptionBudget that a running StatefulSet needs. With `deny`, an uninstall that
+        /// deletes the PDB first needs a second try.
+        #[setting("onDelete", "Deletion of a PodDisruptionBudget", Kind::Choice(&["warn", "deny"]))]
         on_delete: Action,
-        /// The treatment of pods without a controller. If a budget selects such a pod, it allows one more eviction. `count`
-        /// takes them into account, and looks up all pods of the namespace.
+        /// The treatment of pods without a controller. If a PodDisruptionBudget selects such a pod, it allows one more
+        /// eviction. `count` takes them into account, and looks up all pods of the namespace.
         #[setting("unmanagedPods", "Pods without a controller", Kind::Choice(&["ignore", "count"]))]
         unmanaged_pods: UnmanagedPods,
     }

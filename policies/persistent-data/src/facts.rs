@@ -118,12 +118,12 @@ impl Server<'_, '_> {
             self.say(Statement::unknown(
                 Fact::Data,
                 reason,
-                format!("set {name} to a folder in a claim"),
+                format!("set {name} to a directory in a PersistentVolumeClaim"),
             ));
             return Ok(());
         }
 
-        let fix = format!("mount a claim of each member at {path}");
+        let fix = format!("mount a PersistentVolumeClaim of each member at {path}");
         match directory.home(&self.mounts) {
             Home::Lasting(mount) => {
                 let mut statement = self.in_volume(mount, what, path, directory.is_divided)?;
@@ -144,12 +144,12 @@ impl Server<'_, '_> {
             }
             Home::Hidden(volume) if !self.is_reported(data_beside_volume::RULE.code) => {
                 let reason = format!(
-                    "the image declares {volume} as a VOLUME, which can hide the claim above it"
+                    "the image declares {volume} as a VOLUME, which can hide the PersistentVolumeClaim above it"
                 );
                 self.say(Statement::unknown(
                     Fact::Data,
                     reason,
-                    format!("mount the claim at {volume}"),
+                    format!("mount the PVC at {volume}"),
                 ));
             }
             Home::Hidden(_) | Home::Temporary => {
@@ -222,7 +222,7 @@ impl Server<'_, '_> {
                     );
                     self.temporary(
                         reason,
-                        format!("mount a claim of each member at {}", directory.path),
+                        format!("mount a PersistentVolumeClaim of each member at {}", directory.path),
                         false,
                     );
                 }
@@ -249,14 +249,14 @@ impl Server<'_, '_> {
                 let reason = "it has no volume that outlives the pod".to_owned();
                 self.temporary(
                     reason,
-                    "mount a claim of each member at its data directory".to_owned(),
+                    "mount a PersistentVolumeClaim of each member at its data directory".to_owned(),
                     true,
                 );
             }
             None => {
-                let reason = "the manifests do not show that its data directory is in a claim";
+                let reason = "the manifests do not show that its data directory is in a PersistentVolumeClaim";
                 let settle =
-                    "mount a claim at the data directory, and name that directory in the container";
+                    "mount a PVC at the data directory, and name that directory in the container";
                 self.say(Statement::unknown(Fact::Data, reason, settle));
             }
         }

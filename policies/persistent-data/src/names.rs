@@ -103,7 +103,7 @@ impl Names {
         }
         if let Some(variable) = self.variable {
             return format!(
-                "set {variable} to a folder inside a volume of spec.volumeClaimTemplates, such as /data/logs in one at /data"
+                "set {variable} to a directory inside a volume of spec.volumeClaimTemplates, such as /data/logs in one at /data"
             );
         }
         if !volume.is_empty() {

@@ -73,6 +73,12 @@ impl Room {
     }
 }
 
+/// Returns the size of a heap, rounded up to mebibytes. `amount` is in thousandths of a byte.
+pub(crate) fn size(amount: i64) -> Quantity {
+    let mebibytes = amount.unsigned_abs().div_ceil((1000 * MEBI).unsigned_abs());
+    Quantity::whole_number(mebibytes << 20).in_mebibytes()
+}
+
 /// The place of an option, in ascending order of precedence. JVMs read one variable before the command line and one after it.
 /// Start scripts put the others on the command line (<https://docs.oracle.com/en/java/javase/21/docs/specs/man/java.html>,
 /// <https://bugs.openjdk.org/browse/JDK-4971166>).

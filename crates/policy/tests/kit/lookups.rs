@@ -122,7 +122,7 @@ fn if_a_look_up_fails_the_object_is_accepted_with_a_warning() {
         assert!(answer.accepted && answer.codes().is_empty(), "{answer:?}");
         assert_eq!(
             answer.warnings,
-            [format!("probe did not judge this: {problem}")]
+            [format!("probe could not check this object: {problem}")]
         );
         assert_eq!(answer.code, Some(500), "it fires the alert");
     }

@@ -119,7 +119,7 @@ fn the_summary_shows_what_a_pull_request_does() {
 
 | system | disruption | before | now | reason |
 |---|---|---|---|---|
-| Apache ZooKeeper StatefulSet default/zookeeper | nodes are drained | survives | fails | the budget allows 2 of 3 members to be evicted at once ([may-lose-quorum]({page})) |
+| Apache ZooKeeper StatefulSet default/zookeeper | nodes are drained | survives | fails | the PodDisruptionBudget allows 2 of 3 members to be evicted at once ([may-lose-quorum]({page})) |
 "
     );
     assert_eq!(fs::read_to_string(summary).unwrap(), expected);

@@ -60,14 +60,14 @@ impl Words for BlocksDrains {
         match self {
             Self::NoEvictions {
                 has_limit: true, ..
-            } => "the budget allows no pod to be evicted".to_owned(),
+            } => "the PodDisruptionBudget allows no pod to be evicted".to_owned(),
             Self::NoEvictions {
                 has_limit: false, ..
             } => "without maxUnavailable or minAvailable, no pod can be evicted".to_owned(),
             Self::AllNeeded { needed, pods, .. } if needed > pods => {
                 let needed = count(*needed);
                 format!(
-                    "the budget requires {needed} to stay available but selects only {pods}, so no pod can be evicted"
+                    "the PodDisruptionBudget requires {needed} to stay available but selects only {pods}, so no pod can be evicted"
                 )
             }
             Self::AllNeeded {
@@ -78,7 +78,7 @@ impl Words for BlocksDrains {
             } => {
                 let rounded = if *is_rounded { " (rounded up)" } else { "" };
                 format!(
-                    "the budget requires {needed}{rounded} of {pods} pods to stay available, so no pod can be evicted"
+                    "the PodDisruptionBudget requires {needed}{rounded} of {pods} pods to stay available, so no pod can be evicted"
                 )
             }
             Self::Autoscaled { at_least } => {
@@ -90,16 +90,16 @@ impl Words for BlocksDrains {
                     None => "its pods have no controller".to_owned(),
                 };
                 format!(
-                    "the budget allows no eviction: {cause}, which maxUnavailable and percentages need"
+                    "the PodDisruptionBudget allows no eviction: {cause}, which maxUnavailable and percentages need"
                 )
             }
             Self::Reported { needed, healthy } => {
                 format!(
-                    "the budget reports that no pod can be evicted: {needed} of {healthy} must stay available"
+                    "the PodDisruptionBudget reports that no pod can be evicted: {needed} of {healthy} must stay available"
                 )
             }
             Self::Failed { message } => {
-                format!("the budget reports that Kubernetes cannot evaluate it: {message}")
+                format!("the PodDisruptionBudget reports that Kubernetes cannot evaluate it: {message}")
             }
         }
     }

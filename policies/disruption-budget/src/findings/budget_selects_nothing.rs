@@ -38,16 +38,16 @@ impl Words for SelectsNothing {
     fn reason(&self) -> String {
         match self {
             Self::Missed { workload, .. } => {
-                format!("the budget selects none of the pods of {workload}")
+                format!("the PodDisruptionBudget selects none of the pods of {workload}")
             }
-            Self::NoSelector => "without a selector, the budget selects no pods".to_owned(),
+            Self::NoSelector => "without a selector, the PodDisruptionBudget selects no pods".to_owned(),
         }
     }
 
     fn why(&self) -> String {
         match self {
             Self::Missed { .. } => "drains can evict all of these pods at once".to_owned(),
-            Self::NoSelector => "the budget protects no pod during a drain".to_owned(),
+            Self::NoSelector => "the PDB protects no pod during a drain".to_owned(),
         }
     }
 
@@ -65,7 +65,7 @@ impl Words for SelectsNothing {
                     .unwrap_or_default()
             ),
             Self::NoSelector => {
-                "set spec.selector to the selector of the workload that the budget is meant for"
+                "set spec.selector to the selector of the workload that the PDB is meant for"
                     .to_owned()
             }
         }

@@ -21,7 +21,7 @@ struct EvictsUnready;
 
 impl Words for EvictsUnready {
     fn reason(&self) -> String {
-        "drains can evict members that are not ready, even if the budget allows no eviction"
+        "drains can evict members that are not ready, even if the PodDisruptionBudget allows no eviction"
             .to_owned()
     }
 

@@ -26,19 +26,19 @@ impl Words for LeftAlone {
         match &self.owner {
             Some(owner) => {
                 format!(
-                    "the budget selects only pods of {owner}, and drains do not evict the pods of DaemonSets"
+                    "the PodDisruptionBudget selects only pods of {owner}, and drains do not evict the pods of DaemonSets"
                 )
             }
-            None => "the budget selects only static pods, and drains do not evict these".to_owned(),
+            None => "the PodDisruptionBudget selects only static pods, and drains do not evict these".to_owned(),
         }
     }
 
     fn why(&self) -> String {
-        "the budget protects nothing".to_owned()
+        "the PDB protects nothing".to_owned()
     }
 
     fn fix(&self) -> String {
-        "delete the budget".to_owned()
+        "delete the PDB".to_owned()
     }
 }
 

@@ -31,7 +31,7 @@ impl Words for LostBudget {
     fn reason(&self) -> String {
         let evicted = self.ensemble.share(self.evicted);
         format!(
-            "StatefulSet {} loses this budget, so drains can evict {evicted} at once",
+            "StatefulSet {} loses this PodDisruptionBudget, so drains can evict {evicted} at once",
             self.set
         )
     }
@@ -41,7 +41,7 @@ impl Words for LostBudget {
     }
 
     fn fix(&self) -> String {
-        "first create the budget that replaces this one, or delete the StatefulSet".to_owned()
+        "first create the PDB that replaces this one, or delete the StatefulSet".to_owned()
     }
 }
 

@@ -24,17 +24,17 @@ struct Overlapping {
 impl Words for Overlapping {
     fn reason(&self) -> String {
         format!(
-            "the budget selects pods of {} that PodDisruptionBudget {} selects, too",
+            "this PodDisruptionBudget selects pods of {} that PodDisruptionBudget {} selects, too",
             self.workload, self.other
         )
     }
 
     fn why(&self) -> String {
-        "Kubernetes does not evict a pod with two budgets, so drains never end".to_owned()
+        "Kubernetes does not evict a pod with two PDBs, so drains never end".to_owned()
     }
 
     fn fix(&self) -> String {
-        "delete one of the two budgets".to_owned()
+        "delete one of the two PDBs".to_owned()
     }
 }
 

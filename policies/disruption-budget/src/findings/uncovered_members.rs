@@ -28,7 +28,7 @@ impl Words for UncoveredMembers {
     fn reason(&self) -> String {
         let selected = self.ensemble.share(self.selected);
         format!(
-            "the budget selects only {selected}, so drains can evict {} at once",
+            "the PodDisruptionBudget selects only {selected}, so drains can evict {} at once",
             self.evicted
         )
     }

@@ -24,13 +24,13 @@ struct UndecidedSelector {
 impl Words for UndecidedSelector {
     fn reason(&self) -> String {
         format!(
-            "the budget selects pods by the label {}, which pods get only in the cluster",
+            "the PodDisruptionBudget selects pods by the label {}, which pods get only in the cluster",
             self.label
         )
     }
 
     fn why(&self) -> String {
-        "the label can change with every new pod, and the budget then does not select that pod"
+        "the label can change with every new pod, and the PDB then does not select that pod"
             .to_owned()
     }
 

@@ -37,7 +37,7 @@ impl Words for UpdateLosesQuorum {
     }
 
     fn why(&self) -> String {
-        format!("updates ignore budgets, and {}", self.ensemble.why())
+        format!("updates ignore PodDisruptionBudgets, and {}", self.ensemble.why())
     }
 
     fn fix(&self) -> String {

@@ -128,7 +128,7 @@ fn outside<'a>(view: &View<'a>, server: &Server<'a>) -> Result<Option<Finding>, 
         let home = directory.home(&mounts);
         let fix = match home {
             Home::Hidden(hiding) => format!(
-                "back up the data, and mount the volume at {hiding}; the image declares that folder as a VOLUME, which hides a mount above it"
+                "back up the data, and mount the volume at {hiding}; the image declares that directory as a VOLUME, which hides a mount above it"
             ),
             Home::Temporary => format!(
                 "back up the data, and mount the volume that is at {volume} so that it contains {path}, or move the {what} into it"

@@ -28,6 +28,9 @@ pub(crate) const RULE: Rule<ResourceLimits> = Rule {
 #[serde(rename_all = "camelCase")]
 struct HeapWithoutRoom {
     container: String,
+    /// The size of the heap, or the sum of several caches.
+    #[serde(skip)]
+    size: Quantity,
     limit: Quantity,
     /// The percentage of the limit that heaps may use.
     percent: i64,
@@ -44,6 +47,7 @@ impl Words for HeapWithoutRoom {
     fn reason(&self) -> String {
         let Self {
             container,
+            size,
             limit,
             percent,
             is_default,
@@ -55,7 +59,7 @@ impl Words for HeapWithoutRoom {
             "heap or cache"
         };
         format!(
-            "the {heap} takes more than {percent}% of the memory limit of container \"{container}\", {limit}"
+            "the {heap} takes {size}, more than {percent}% of the {limit} memory limit of container \"{container}\""
         )
     }
 
@@ -132,6 +136,7 @@ fn judge(
         .collect();
     let words = HeapWithoutRoom {
         container: container.name.to_owned(),
+        size: heap::size(amount),
         limit: limit.clone(),
         percent,
         options: is_one.then(|| lowered.into_iter().collect::<Vec<_>>().join(" ")),
@@ -183,6 +188,7 @@ fn default_heap(
     let value = room.value_of(heap.variable);
     let words = HeapWithoutRoom {
         container: container.name.to_owned(),
+        size: heap::size(amount),
         limit: limit.clone(),
         percent: room.percent,
         options: Some(format!("{}={value}", heap.variable)),
