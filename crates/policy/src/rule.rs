@@ -1,6 +1,6 @@
 //! Rules: each finds one fault, in a file of its own.
 //!
-//! A policy lists its rules in [`Rules::RULES`]. The file of a rule has the declaration, the check, and the numbers and [`Words`] of its
+//! A policy declares its rules with [`rules!`](crate::rules!). The file of a rule has the check, and the numbers and [`Words`] of its
 //! findings. A Markdown file beside it explains the finding.
 
 use std::collections::BTreeMap;
@@ -79,6 +79,29 @@ pub struct Rule<P: Rules> {
     pub check: for<'a> fn(&P::View<'a>, &mut Findings<'_>) -> Result<(), RuleError>,
 }
 
+/// Declares the list for [`Rules::RULES`], in the order in which users see the findings.
+///
+/// Each line has the module of a rule, its code, its [`Severity`] and its [`Disruption`]s. The module has the function `check`, and
+/// its page is the Markdown file of the same name.
+///
+/// ```text
+/// policy::rules! {
+///     short_history: "short-history", Error, [Update];
+/// }
+/// ```
+#[macro_export]
+macro_rules! rules {
+    ($($module:ident: $code:expr, $severity:ident $(($setting:literal))?, [$($disruption:ident),*];)+) => {
+        &[$($crate::Rule {
+            code: $code,
+            severity: $crate::Severity::$severity $(($setting))?,
+            disruptions: &[$($crate::Disruption::$disruption),*],
+            page: include_str!(concat!(stringify!($module), ".md")),
+            check: $module::check,
+        }),+]
+    };
+}
+
 /// A policy whose findings have a file each.
 pub trait Rules: Policy {
     /// The judged object and its surroundings, as the rules see them.
@@ -138,6 +161,11 @@ pub struct Findings<'r> {
 }
 
 impl Findings<'_> {
+    /// Returns the code of the rule that runs.
+    pub fn code(&self) -> &'static str {
+        self.code
+    }
+
     /// Adds a finding, unless there is one with the same code about the same subject.
     pub fn push(&mut self, finding: Finding) {
         let finding = if finding.code.is_empty() {

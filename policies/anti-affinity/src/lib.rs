@@ -171,16 +171,14 @@ impl AntiAffinity {
 
 /// The codes of findings that other crates treat in a special way.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/no_anti_affinity.md`.
-    pub const NO_ANTI_AFFINITY: &str = findings::no_anti_affinity::RULE.code;
+    pub const NO_ANTI_AFFINITY: &str = "no-anti-affinity";
     /// See `findings/only_preferred.md`.
-    pub const ONLY_PREFERRED: &str = findings::only_preferred::RULE.code;
+    pub const ONLY_PREFERRED: &str = "only-preferred";
     /// See `findings/zone_majority.md`.
-    pub const ZONE_MAJORITY: &str = findings::zone_majority::RULE.code;
+    pub const ZONE_MAJORITY: &str = "zone-majority";
     /// See `findings/zone_pinned.md`.
-    pub const ZONE_PINNED: &str = findings::zone_pinned::RULE.code;
+    pub const ZONE_PINNED: &str = "zone-pinned";
 }
 
 #[cfg(test)]

@@ -166,7 +166,10 @@ impl Words for TooManyEvictions {
     fn reason(&self) -> String {
         let (allows, also) = match (self.forgets, self.budgets > 1) {
             (false, false) => ("the PodDisruptionBudget allows", "it also selects"),
-            (false, true) => ("the PodDisruptionBudgets together allow", "they also select"),
+            (false, true) => (
+                "the PodDisruptionBudgets together allow",
+                "they also select",
+            ),
             (true, false) => (
                 "the PodDisruptionBudget does not count a StatefulSet while all its pods are gone, and then allows",
                 "it also selects",

@@ -139,24 +139,22 @@ fn level(action: Action) -> Level {
 
 /// The codes of findings that other crates treat in a special way.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/missing_budget.md`.
-    pub const MISSING_BUDGET: &str = findings::missing_budget::RULE.code;
+    pub const MISSING_BUDGET: &str = "missing-budget";
     /// See `findings/budget_selects_nothing.md`.
-    pub const BUDGET_SELECTS_NOTHING: &str = findings::budget_selects_nothing::RULE.code;
+    pub const BUDGET_SELECTS_NOTHING: &str = "budget-selects-nothing";
     /// See `findings/blocks_drains.md`.
-    pub const BLOCKS_DRAINS: &str = findings::blocks_drains::RULE.code;
+    pub const BLOCKS_DRAINS: &str = "blocks-drains";
     /// See `findings/holds_nothing_back.md`.
-    pub const HOLDS_NOTHING_BACK: &str = findings::holds_nothing_back::RULE.code;
+    pub const HOLDS_NOTHING_BACK: &str = "holds-nothing-back";
     /// See `findings/may_lose_quorum.md`.
-    pub const MAY_LOSE_QUORUM: &str = findings::may_lose_quorum::RULE.code;
+    pub const MAY_LOSE_QUORUM: &str = "may-lose-quorum";
     /// See `findings/uncovered_members.md`.
-    pub const UNCOVERED_MEMBERS: &str = findings::uncovered_members::RULE.code;
+    pub const UNCOVERED_MEMBERS: &str = "uncovered-members";
     /// See `findings/overlapping_budgets.md`.
-    pub const OVERLAPPING_BUDGETS: &str = findings::overlapping_budgets::RULE.code;
+    pub const OVERLAPPING_BUDGETS: &str = "overlapping-budgets";
     /// See `findings/update_loses_quorum.md`.
-    pub const UPDATE_LOSES_QUORUM: &str = findings::update_loses_quorum::RULE.code;
+    pub const UPDATE_LOSES_QUORUM: &str = "update-loses-quorum";
 }
 
 #[cfg(test)]

@@ -33,11 +33,12 @@ impl Words for Fault<'_> {
     }
 }
 
-/// Adds the faults with this code that the manifests prove.
-pub(crate) fn report(view: &View<'_>, findings: &mut Findings<'_>, code: &str, level: Level) {
+/// Adds the faults with the code of the rule that the manifests prove.
+pub(crate) fn report(view: &View<'_>, findings: &mut Findings<'_>, level: Level) {
     let Some(ensemble) = &view.ensemble else {
         return;
     };
+    let code = findings.code();
     for member in &ensemble.members {
         let traces = Traces::new(&member.launch, ensemble.set.replicas);
         let faults = member.system.faults().iter();

@@ -137,12 +137,10 @@ impl OddReplicas {
 
 /// The codes of findings that other crates treat in a special way.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/even_members.md`.
-    pub const EVEN_MEMBERS: &str = findings::even_members::RULE.code;
+    pub const EVEN_MEMBERS: &str = "even-members";
     /// See `findings/too_few_members.md`.
-    pub const TOO_FEW_MEMBERS: &str = findings::too_few_members::RULE.code;
+    pub const TOO_FEW_MEMBERS: &str = "too-few-members";
 }
 
 #[cfg(test)]

@@ -6,11 +6,10 @@ use workload::catalogue::System;
 use workload::launch::{Launch, Traces, is_in};
 use workload::{FieldError, Path};
 
-use crate::findings::data_beside_volume;
 use crate::findings::data_on_host_path::is_tied;
 use crate::kept::{Directory, Home, directories};
 use crate::volume::{Mount, Mounts, Place};
-use crate::{View, deletion, writers};
+use crate::{View, codes, deletion, writers};
 
 const ONE_AT_A_TIME: &[Disruption] = &[
     Disruption::PodReplaced,
@@ -142,7 +141,7 @@ impl Server<'_, '_> {
                 let reason = format!("only a part of {path}, which has its {what}, is in a volume");
                 self.say(Statement::unknown(Fact::Data, reason, fix));
             }
-            Home::Hidden(volume) if !self.is_reported(data_beside_volume::RULE.code) => {
+            Home::Hidden(volume) if !self.is_reported(codes::DATA_BESIDE_VOLUME) => {
                 let reason = format!(
                     "the image declares {volume} as a VOLUME, which can hide the PersistentVolumeClaim above it"
                 );
@@ -222,7 +221,10 @@ impl Server<'_, '_> {
                     );
                     self.temporary(
                         reason,
-                        format!("mount a PersistentVolumeClaim of each member at {}", directory.path),
+                        format!(
+                            "mount a PersistentVolumeClaim of each member at {}",
+                            directory.path
+                        ),
                         false,
                     );
                 }

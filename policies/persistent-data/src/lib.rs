@@ -150,18 +150,16 @@ impl Rules for PersistentData {
 
 /// The codes of findings that data is deleted with its pod, for code that treats them specially.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/loses_only_copy.md`.
-    pub const LOSES_ONLY_COPY: &str = findings::loses_only_copy::RULE.code;
+    pub const LOSES_ONLY_COPY: &str = "loses-only-copy";
     /// See `findings/cannot_rejoin.md`.
-    pub const CANNOT_REJOIN: &str = findings::cannot_rejoin::RULE.code;
+    pub const CANNOT_REJOIN: &str = "cannot-rejoin";
     /// See `findings/data_beside_volume.md`.
-    pub const DATA_BESIDE_VOLUME: &str = findings::data_beside_volume::RULE.code;
+    pub const DATA_BESIDE_VOLUME: &str = "data-beside-volume";
     /// See `findings/data_in_empty_dir.md`.
-    pub const DATA_IN_EMPTY_DIR: &str = findings::data_in_empty_dir::RULE.code;
+    pub const DATA_IN_EMPTY_DIR: &str = "data-in-empty-dir";
     /// See `findings/data_in_no_volume.md`.
-    pub const DATA_IN_NO_VOLUME: &str = findings::data_in_no_volume::RULE.code;
+    pub const DATA_IN_NO_VOLUME: &str = "data-in-no-volume";
 }
 
 #[cfg(test)]

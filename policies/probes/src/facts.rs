@@ -5,10 +5,10 @@ use workload::catalogue::Asks;
 use workload::{FieldError, health};
 
 use crate::container::ProbedContainer;
-use crate::doubts;
-use crate::findings::{readiness_cannot_fail, ready_while_sealed};
+use crate::findings::ready_while_sealed;
 use crate::probe::{Kind, Probe};
 use crate::view::View;
+use crate::{codes, doubts};
 
 const SETTLE: &str = "use a readinessProbe that fails until the member answers requests";
 
@@ -36,11 +36,11 @@ pub(crate) fn state(view: &View<'_>, findings: &[Finding]) -> Result<(), RuleErr
         (statement.state == policy::fact::State::Unknown, !is_main)
     });
 
-    let codes = [
-        readiness_cannot_fail::RULE.code,
-        ready_while_sealed::RULE.code,
-    ];
-    if findings.iter().any(|finding| codes.contains(&finding.code)) {
+    let reported = [codes::READINESS_CANNOT_FAIL, codes::READY_WHILE_SEALED];
+    if findings
+        .iter()
+        .any(|finding| reported.contains(&finding.code))
+    {
         return Ok(());
     }
     let statement = statements.into_iter().next().map_or_else(

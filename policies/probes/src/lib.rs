@@ -70,10 +70,10 @@ impl Rules for Probes {
 
 /// The codes of findings that other crates treat in a special way.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/start_deadlock.md`.
-    pub const START_DEADLOCK: &str = findings::start_deadlock::RULE.code;
+    pub const START_DEADLOCK: &str = "start-deadlock";
+    pub(crate) const READINESS_CANNOT_FAIL: &str = "readiness-cannot-fail";
+    pub(crate) const READY_WHILE_SEALED: &str = "ready-while-sealed";
 }
 
 #[cfg(test)]

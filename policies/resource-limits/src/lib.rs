@@ -135,12 +135,10 @@ impl ResourceLimits {
 
 /// The codes of findings that other crates treat in a special way.
 pub mod codes {
-    use crate::findings;
-
     /// See `findings/heap_without_room.md`.
-    pub const HEAP_WITHOUT_ROOM: &str = findings::heap_without_room::RULE.code;
+    pub const HEAP_WITHOUT_ROOM: &str = "heap-without-room";
     /// See `findings/cache_without_room.md`.
-    pub const CACHE_WITHOUT_ROOM: &str = findings::cache_without_room::RULE.code;
+    pub const CACHE_WITHOUT_ROOM: &str = "cache-without-room";
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use workload::complete::complete_in_place;
 use workload::{Node, edit};
 
 use crate::ResourceLimits;
-use crate::findings::heap_without_room;
+use crate::codes::HEAP_WITHOUT_ROOM;
 
 /// The fixes that are tried alone. Each trial judges the whole pod, so their number must not grow with the pod.
 const SINGLE_TRIALS: usize = 8;
@@ -116,8 +116,7 @@ impl Trial<'_> {
         let fixed: BTreeSet<Identity> = fixed.iter().copied().map(identity).collect();
         after.retain(|finding| {
             // A heap from `envFrom` is only a warning, but the kernel kills the container all the same.
-            let is_harmful =
-                finding.level == Level::Error || finding.code == heap_without_room::RULE.code;
+            let is_harmful = finding.level == Level::Error || finding.code == HEAP_WITHOUT_ROOM;
             let identity = identity(finding);
             fixed.contains(&identity) || (is_harmful && !self.before.contains(&identity))
         });

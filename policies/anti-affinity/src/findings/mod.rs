@@ -1,8 +1,8 @@
 //! One file for each finding, with its page beside it.
 
-pub(crate) mod no_anti_affinity;
+mod no_anti_affinity;
 mod node_name;
-pub(crate) mod only_preferred;
+mod only_preferred;
 mod own_scheduler;
 mod pending_members;
 mod per_member_key;
@@ -17,32 +17,32 @@ mod term_selects_some;
 mod term_unproven;
 mod unknown_domain;
 mod update_unseen;
-pub(crate) mod zone_majority;
-pub(crate) mod zone_pinned;
+mod zone_majority;
+mod zone_pinned;
 
 use policy::Rule;
 
-use crate::AntiAffinity;
+use crate::{AntiAffinity, codes};
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<AntiAffinity>] = &[
-    no_anti_affinity::RULE,
-    only_preferred::RULE,
-    term_selects_nothing::RULE,
-    spread_selects_nothing::RULE,
-    term_selects_some::RULE,
-    spread_selects_some::RULE,
-    term_unproven::RULE,
-    spread_unproven::RULE,
-    per_member_key::RULE,
-    spread_counts_others::RULE,
-    spread_may_share::RULE,
-    node_name::RULE,
-    pending_members::RULE,
-    zone_majority::RULE,
-    zone_pinned::RULE,
-    per_revision_key::RULE,
-    update_unseen::RULE,
-    unknown_domain::RULE,
-    own_scheduler::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<AntiAffinity>] = policy::rules! {
+    no_anti_affinity: codes::NO_ANTI_AFFINITY, Error, [NodeFails];
+    only_preferred: codes::ONLY_PREFERRED, Error, [NodeFails];
+    term_selects_nothing: "term-selects-nothing", Error, [NodeFails];
+    spread_selects_nothing: "spread-selects-nothing", Error, [NodeFails];
+    term_selects_some: "term-selects-some", Error, [NodeFails];
+    spread_selects_some: "spread-selects-some", Error, [NodeFails];
+    term_unproven: "term-unproven", Error, [NodeFails];
+    spread_unproven: "spread-unproven", Error, [NodeFails];
+    per_member_key: "per-member-key", Error, [NodeFails];
+    spread_counts_others: "spread-counts-others", Error, [NodeFails];
+    spread_may_share: "spread-may-share", Error, [NodeFails];
+    node_name: "node-name", Error, [NodeFails, Drain];
+    pending_members: "pending-members", Error, [Drain, Update];
+    zone_majority: codes::ZONE_MAJORITY, Setting("zones"), [ZoneFails];
+    zone_pinned: codes::ZONE_PINNED, Setting("zones"), [ZoneFails];
+    per_revision_key: "per-revision-key", Warning, [NodeFails, ZoneFails];
+    update_unseen: "update-unseen", Warning, [NodeFails, ZoneFails];
+    unknown_domain: "unknown-domain", Warning, [NodeFails];
+    own_scheduler: "own-scheduler", Warning, [NodeFails];
+};

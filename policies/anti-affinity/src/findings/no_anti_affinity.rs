@@ -1,24 +1,15 @@
 //! No rule keeps the members on different nodes.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
-use crate::AntiAffinity;
 use crate::cause::Cause;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "no-anti-affinity",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("no_anti_affinity.md"),
-    check,
-};
 
 /// The place of a rule that is indented too far.
 const MISPLACED: &str = "spec.template.spec.affinity.nodeAffinity.podAntiAffinity";
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()? {
         if let Cause::NoRule = flaw.cause {
             let members = view.placement.set.replicas;

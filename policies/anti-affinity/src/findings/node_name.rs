@@ -1,21 +1,12 @@
 //! `nodeName` puts all members on one node.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
-use crate::AntiAffinity;
 use crate::view::View;
 use crate::words::{Loss, shorten};
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "node-name",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails, Disruption::Drain],
-    page: include_str!("node_name.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct NodeName {
@@ -42,7 +33,7 @@ impl Words for NodeName {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let node_name = view.placement.pod.get("nodeName")?;
     if let Some(node) = node_name.string()?.filter(|name| !name.is_empty()) {
         let words = NodeName {

@@ -1,20 +1,11 @@
 //! The scheduler may ignore the rule that keeps the members on different nodes.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
-use crate::AntiAffinity;
 use crate::cause::Cause;
 use crate::view::View;
 
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "only-preferred",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("only_preferred.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()? {
         if let Cause::OnlyPreferred = flaw.cause {
             let reason = "the anti-affinity is only a preference: the scheduler may still put several members on one node";

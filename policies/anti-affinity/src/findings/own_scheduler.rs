@@ -1,18 +1,9 @@
 //! Another scheduler than that of Kubernetes places the members.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::AntiAffinity;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "own-scheduler",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("own_scheduler.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct OwnScheduler;
@@ -28,7 +19,7 @@ impl Words for OwnScheduler {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let scheduler = view.placement.pod.get("schedulerName")?;
     if scheduler
         .string()?

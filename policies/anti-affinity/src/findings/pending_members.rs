@@ -1,19 +1,10 @@
 //! The template allows too few nodes or zones for its own rules, so some members are never placed.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::AntiAffinity;
 use crate::capacity::{Shortage, Topology};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "pending-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Drain, Disruption::Update],
-    page: include_str!("pending_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct PendingMembers {
@@ -38,7 +29,7 @@ impl Words for PendingMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(shortage) = view.placement.shortage(Topology::default())? {
         let field = view.object.follow(shortage.path)?;
         let (members, placed) = (view.placement.set.replicas, shortage.placed);

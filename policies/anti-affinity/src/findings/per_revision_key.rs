@@ -1,24 +1,15 @@
 //! The rule keeps only members of the same revision apart.
 
-use policy::{Disruption, Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 
-use crate::AntiAffinity;
 use crate::domain::{NODE, shared_during_update};
 use crate::remedy::instructions;
 use crate::term::Term;
 use crate::view::View;
 use crate::words::shorten;
 use crate::zones::ZoneFlaw;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "per-revision-key",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::ZoneFails],
-    page: include_str!("per_revision_key.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -45,7 +36,7 @@ impl Words for PerRevisionKey {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     findings.add(on_nodes(view))?;
     findings.add(in_zones(view))
 }

@@ -1,21 +1,12 @@
 //! The numbers of the topology spread constraint let members share a node.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity};
+use policy::{Findings, Level, RuleError};
 
-use crate::AntiAffinity;
 use crate::cause::Cause;
 use crate::domain;
 use crate::view::View;
 
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "spread-may-share",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("spread_may_share.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()? {
         if let Cause::LooseConstraint {
             most,

@@ -1,19 +1,10 @@
 //! The topology spread constraint selects no member.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
-use crate::AntiAffinity;
 use crate::view::View;
 
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "spread-selects-nothing",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("spread_selects_nothing.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()?.iter().filter(|flaw| flaw.is_constraint) {
         let reason = flaw
             .cause

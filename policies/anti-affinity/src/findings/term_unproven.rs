@@ -1,19 +1,10 @@
 //! Quorate cannot tell which members the anti-affinity term selects.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
-use crate::AntiAffinity;
 use crate::view::View;
 
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "term-unproven",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("term_unproven.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for flaw in view.flaws()?.iter().filter(|flaw| !flaw.is_constraint) {
         let reason = flaw
             .cause

@@ -1,19 +1,10 @@
 //! Nodes may lack the label by which the members are kept apart.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::AntiAffinity;
 use crate::view::View;
 use crate::words::shorten;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "unknown-domain",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("unknown_domain.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -43,7 +34,7 @@ impl Words for UnknownDomain {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(term) = view
         .separators()?
         .iter()

@@ -1,11 +1,10 @@
 //! This update changes something that the rules depend on, so that old and new members are not kept apart.
 
-use policy::{Disruption, Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 use workload::{FieldError, Node};
 
-use crate::AntiAffinity;
 use crate::domain::{NODE, shared_during_update};
 use crate::host_ports::{conflict, host_ports};
 use crate::nodes::missing_affinity;
@@ -15,14 +14,6 @@ use crate::term::{Kind, Term};
 use crate::view::View;
 use crate::words::shorten;
 use crate::zones::ZoneFlaw;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "update-unseen",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::ZoneFails],
-    page: include_str!("update_unseen.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -84,7 +75,7 @@ impl Words for UpdateUnseen {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(old) = &view.old {
         findings.add(on_nodes(view, old))?;
         findings.add(in_zones(view, old))?;

@@ -1,22 +1,13 @@
 //! One zone may hold more members than may fail at once.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::AntiAffinity;
 use crate::domain;
 use crate::remedy::instructions;
 use crate::view::View;
 use crate::words::{Loss, shorten};
 use crate::zones::ZoneFlaw;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "zone-majority",
-    severity: Severity::Setting("zones"),
-    disruptions: &[Disruption::ZoneFails],
-    page: include_str!("zone_majority.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -46,7 +37,7 @@ impl Words for ZoneMajority {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(ZoneFlaw::Majority { together }) = view.zone_flaw()? {
         let (members, constraint) = (view.placement.set.replicas, view.zone_constraint());
         let (field, edits) = view.spread_over_zones();

@@ -1,24 +1,15 @@
 //! A node selector or an affinity binds all members to one zone.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
-use crate::AntiAffinity;
 use crate::domain;
 use crate::remedy::instructions;
 use crate::view::View;
 use crate::words::{Loss, shorten};
 use crate::zones::ZoneFlaw;
-
-pub(crate) const RULE: Rule<AntiAffinity> = Rule {
-    code: "zone-pinned",
-    severity: Severity::Setting("zones"),
-    disruptions: &[Disruption::ZoneFails],
-    page: include_str!("zone_pinned.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -57,7 +48,7 @@ impl Words for ZonePinned {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(ZoneFlaw::Pinned { pin, together }) = view.zone_flaw()? {
         let (members, mut edits) = (view.placement.set.replicas, Vec::new());
         let advice = view.before_spreading(true);

@@ -1,26 +1,17 @@
 //! The budget allows no eviction.
 
 use policy::cluster::{AUTOSCALERS, DEPLOYMENTS, STATEFUL_SETS};
-use policy::{Disruption, Finding, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 use workload::int_or_percent::{IntOrPercent, Rounding};
 use workload::{FieldError, Node};
 
-use crate::DisruptionBudget;
 use crate::advice::{Remedy, RightLimit, count};
 use crate::autoscaler::{is_left_to_autoscaler, least_replicas, scaled};
 use crate::budget::{Budget, Limit, MAX_UNAVAILABLE, MIN_AVAILABLE};
 use crate::index::{Coverage, Covering, OtherPods, names_of_workload};
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "blocks-drains",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("blocks_drains.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(untagged, rename_all_fields = "camelCase")]
@@ -99,7 +90,9 @@ impl Words for BlocksDrains {
                 )
             }
             Self::Failed { message } => {
-                format!("the PodDisruptionBudget reports that Kubernetes cannot evaluate it: {message}")
+                format!(
+                    "the PodDisruptionBudget reports that Kubernetes cannot evaluate it: {message}"
+                )
             }
         }
     }
@@ -127,7 +120,7 @@ impl Words for BlocksDrains {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for protected in &view.ensembles() {
         // Two members that vote tolerate no failure. Their number is wrong, which is a finding of odd-replicas.
         if protected.members.votes && protected.ensemble.members == 2 {

@@ -1,24 +1,15 @@
 //! The budget selects no pods.
 
-use policy::{Disruption, Finding, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use serde_json::Value;
 use workload::Path;
 use workload::edit::Edit;
 
-use crate::DisruptionBudget;
 use crate::advice::{ALL_SETS, RightLimit};
 use crate::budget::Budget;
 use crate::findings::blocks_drains;
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "budget-selects-nothing",
-    severity: Severity::Setting("missing"),
-    disruptions: &[Disruption::Drain],
-    page: include_str!("budget_selects_nothing.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(untagged)]
@@ -40,7 +31,9 @@ impl Words for SelectsNothing {
             Self::Missed { workload, .. } => {
                 format!("the PodDisruptionBudget selects none of the pods of {workload}")
             }
-            Self::NoSelector => "without a selector, the PodDisruptionBudget selects no pods".to_owned(),
+            Self::NoSelector => {
+                "without a selector, the PodDisruptionBudget selects no pods".to_owned()
+            }
         }
     }
 
@@ -72,7 +65,7 @@ impl Words for SelectsNothing {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let mut is_meant = false;
     for protected in view
         .ensembles()

@@ -1,20 +1,11 @@
 //! The budget does not protect members that are not ready.
 
-use policy::{Disruption, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::Path;
 use workload::edit::Edit;
 
-use crate::DisruptionBudget;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "evicts-unready-members",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("evicts_unready_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct EvictsUnready;
@@ -34,7 +25,7 @@ impl Words for EvictsUnready {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let path = Path::fields("spec.unhealthyPodEvictionPolicy");
     let place = (path, Problem::Invalid("AlwaysAllow".into()));
     for protected in view

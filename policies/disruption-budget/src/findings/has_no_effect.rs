@@ -1,18 +1,9 @@
 //! The budget selects only pods of `DaemonSets` and static pods, which `kubectl drain` does not evict.
 
-use policy::{Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
-use crate::DisruptionBudget;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "has-no-effect",
-    severity: Severity::Warning,
-    disruptions: &[],
-    page: include_str!("has_no_effect.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct LeftAlone {
@@ -29,7 +20,10 @@ impl Words for LeftAlone {
                     "the PodDisruptionBudget selects only pods of {owner}, and drains do not evict the pods of DaemonSets"
                 )
             }
-            None => "the PodDisruptionBudget selects only static pods, and drains do not evict these".to_owned(),
+            None => {
+                "the PodDisruptionBudget selects only static pods, and drains do not evict these"
+                    .to_owned()
+            }
         }
     }
 
@@ -42,7 +36,7 @@ impl Words for LeftAlone {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some((budget, coverage)) = view
         .others()
         .filter(|(_, coverage)| coverage.is_left_alone())

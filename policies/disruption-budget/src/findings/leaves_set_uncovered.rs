@@ -2,23 +2,14 @@
 
 use policy::scope::is_being_deleted;
 use policy::settings::Action;
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::Path;
 use workload::selector::Selector;
 
-use crate::DisruptionBudget;
 use crate::advice::Members;
 use crate::budget::Budget;
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "leaves-set-uncovered",
-    severity: Severity::Setting("onDelete"),
-    disruptions: &[Disruption::Drain],
-    page: include_str!("leaves_set_uncovered.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct LostBudget {
@@ -45,7 +36,7 @@ impl Words for LostBudget {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(budget) = &view.budget else {
         return Ok(());
     };

@@ -1,22 +1,13 @@
 //! No budget selects a member of the ensemble.
 
 use policy::ensemble::ensemble_subject;
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::Path;
 
-use crate::DisruptionBudget;
 use crate::advice::{ALL_SETS, Members, RightLimit};
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "missing-budget",
-    severity: Severity::Setting("missing"),
-    disruptions: &[Disruption::Drain],
-    page: include_str!("missing_budget.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingBudget {
@@ -55,7 +46,7 @@ impl Words for MissingBudget {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for protected in view
         .ensembles()
         .iter()

@@ -1,38 +1,38 @@
 //! One file for each finding, with its page beside it.
 
-pub(crate) mod blocks_drains;
-pub(crate) mod budget_selects_nothing;
+mod blocks_drains;
+mod budget_selects_nothing;
 mod evicts_unready_members;
 mod forgets_emptied_sets;
 mod has_no_effect;
-pub(crate) mod holds_nothing_back;
+mod holds_nothing_back;
 mod leaves_set_uncovered;
-pub(crate) mod may_lose_quorum;
-pub(crate) mod missing_budget;
+mod may_lose_quorum;
+mod missing_budget;
 mod only_primary_is_ready;
-pub(crate) mod overlapping_budgets;
-pub(crate) mod uncovered_members;
+mod overlapping_budgets;
+mod uncovered_members;
 mod undecided_selector;
-pub(crate) mod update_loses_quorum;
+mod update_loses_quorum;
 
 use policy::Rule;
 
-use crate::DisruptionBudget;
+use crate::{DisruptionBudget, codes};
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<DisruptionBudget>] = &[
-    missing_budget::RULE,
-    budget_selects_nothing::RULE,
-    blocks_drains::RULE,
-    only_primary_is_ready::RULE,
-    may_lose_quorum::RULE,
-    uncovered_members::RULE,
-    overlapping_budgets::RULE,
-    update_loses_quorum::RULE,
-    leaves_set_uncovered::RULE,
-    evicts_unready_members::RULE,
-    forgets_emptied_sets::RULE,
-    undecided_selector::RULE,
-    holds_nothing_back::RULE,
-    has_no_effect::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<DisruptionBudget>] = policy::rules! {
+    missing_budget: codes::MISSING_BUDGET, Setting("missing"), [Drain];
+    budget_selects_nothing: codes::BUDGET_SELECTS_NOTHING, Setting("missing"), [Drain];
+    blocks_drains: codes::BLOCKS_DRAINS, Error, [Drain];
+    only_primary_is_ready: "only-primary-is-ready", Error, [Drain];
+    may_lose_quorum: codes::MAY_LOSE_QUORUM, Error, [Drain];
+    uncovered_members: codes::UNCOVERED_MEMBERS, Error, [Drain];
+    overlapping_budgets: codes::OVERLAPPING_BUDGETS, Error, [Drain];
+    update_loses_quorum: codes::UPDATE_LOSES_QUORUM, Error, [Update];
+    leaves_set_uncovered: "leaves-set-uncovered", Setting("onDelete"), [Drain];
+    evicts_unready_members: "evicts-unready-members", Warning, [Drain];
+    forgets_emptied_sets: "forgets-emptied-sets", Warning, [Drain];
+    undecided_selector: "undecided-selector", Warning, [Drain];
+    holds_nothing_back: codes::HOLDS_NOTHING_BACK, Warning, [Drain];
+    has_no_effect: "has-no-effect", Warning, [];
+};

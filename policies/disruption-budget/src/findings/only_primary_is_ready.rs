@@ -1,21 +1,12 @@
 //! A budget that allows no eviction, because the readiness probe passes only on the primary.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::Asks;
 use workload::container::{Role, containers};
 use workload::{FieldError, Path, health};
 
-use crate::DisruptionBudget;
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "only-primary-is-ready",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("only_primary_is_ready.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct OnlyPrimaryIsReady<'a> {
@@ -40,7 +31,7 @@ impl Words for OnlyPrimaryIsReady<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.budget.is_some() {
         return Ok(());
     }

@@ -1,19 +1,10 @@
 //! Two budgets select the same pod.
 
-use policy::{Disruption, Finding, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 
-use crate::DisruptionBudget;
 use crate::index::Covering;
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "overlapping-budgets",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("overlapping_budgets.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct Overlapping {
@@ -38,7 +29,7 @@ impl Words for Overlapping {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for protected in view
         .ensembles()
         .iter()

@@ -1,20 +1,11 @@
 //! The budgets select only some members, and nothing protects the others.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::DisruptionBudget;
 use crate::advice::{Members, Remedy};
 use crate::excess::{Cause, Excess};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "uncovered-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("uncovered_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UncoveredMembers {
@@ -42,7 +33,7 @@ impl Words for UncoveredMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Excess::report(view, findings, |excess, remedy| {
         let (selected, evicted, ensemble) = (
             excess.selected(),

@@ -1,19 +1,10 @@
 //! The budget selects members by a label that pods get only in the cluster.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
-use crate::DisruptionBudget;
 use crate::advice::Remedy;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "undecided-selector",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Drain],
-    page: include_str!("undecided_selector.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UndecidedSelector {
@@ -42,7 +33,7 @@ impl Words for UndecidedSelector {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for protected in &view.ensembles() {
         for covering in protected
             .budgets()

@@ -1,22 +1,13 @@
 //! An update stops more members at once than the ensemble tolerates.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
 
-use crate::DisruptionBudget;
 use crate::advice::Members;
 use crate::update::Update;
 use crate::view::{Protected, View};
-
-pub(crate) const RULE: Rule<DisruptionBudget> = Rule {
-    code: "update-loses-quorum",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Update],
-    page: include_str!("update_loses_quorum.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UpdateLosesQuorum {
@@ -37,7 +28,10 @@ impl Words for UpdateLosesQuorum {
     }
 
     fn why(&self) -> String {
-        format!("updates ignore PodDisruptionBudgets, and {}", self.ensemble.why())
+        format!(
+            "updates ignore PodDisruptionBudgets, and {}",
+            self.ensemble.why()
+        )
     }
 
     fn fix(&self) -> String {
@@ -50,7 +44,7 @@ impl Words for UpdateLosesQuorum {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // A budget has no part in an update.
     let ensembles = if view.budget.is_none() {
         view.ensembles()

@@ -2,20 +2,12 @@
 
 use policy::cluster::STATEFUL_SETS;
 use policy::scope::is_applied;
-use policy::{Disruption, Finding, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::controller::Controller;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "bare-member",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("bare_member.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct BareMember {
@@ -46,7 +38,7 @@ impl Words for BareMember {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if !is_bare(view)? {
         return Ok(());
     }

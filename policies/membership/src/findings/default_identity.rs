@@ -1,20 +1,12 @@
 //! Nothing gives the members their numbers, so the image gives all the same one.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::{Declared, topic};
 use workload::launch::Answer;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "default-identity",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("default_identity.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct DefaultIdentity<'a> {
@@ -55,7 +47,7 @@ impl Words for DefaultIdentity<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,18 +1,10 @@
 //! The members find each other only when they are ready, and are ready only when they have found each other.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::{FieldError, health};
 
-use crate::{Ensemble, Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "hidden-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::FullRestart],
-    page: include_str!("hidden_members.md"),
-    check,
-};
+use crate::{Ensemble, View};
 
 #[derive(Serialize)]
 struct HiddenMembers {
@@ -48,7 +40,7 @@ impl Words for HiddenMembers {
 
 /// A pod has no record in DNS before it is ready, unless its Service publishes it:
 /// <https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-hostname-and-subdomain-fields>.
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,19 +1,11 @@
 //! The list of members leaves out one of them.
 
-use policy::{Disruption, Finding, Findings, Review, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Review, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::topic;
 
+use crate::View;
 use crate::member::Member;
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "incomplete-list",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("incomplete_list.md"),
-    check,
-};
 
 const WHY: &str = "a member that is not in the list does not start";
 
@@ -90,7 +82,7 @@ impl Words for LeavesOutItself {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for finding in view
         .single
         .iter()

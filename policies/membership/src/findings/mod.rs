@@ -25,26 +25,26 @@ use policy::Rule;
 
 use crate::Membership;
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<Membership>] = &[
-    hidden_members::RULE,
-    incomplete_list::RULE,
-    shared_identity::RULE,
-    wrong_identity::RULE,
-    wrong_service::RULE,
-    service_selects_nothing::RULE,
-    shared_address::RULE,
-    own_cluster::RULE,
-    recovery_left_on::RULE,
-    leaves_on_stop::RULE,
-    changing_address::RULE,
-    no_spare_member::RULE,
-    no_grace_period::RULE,
-    two_members::RULE,
-    bare_member::RULE,
-    no_leader_election::RULE,
-    no_peer_discovery::RULE,
-    default_identity::RULE,
-    surplus_in_list::RULE,
-    service_with_address::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<Membership>] = policy::rules! {
+    hidden_members: "hidden-members", Error, [FullRestart];
+    incomplete_list: "incomplete-list", Error, [Always];
+    shared_identity: "shared-identity", Error, [Always];
+    wrong_identity: "wrong-identity", Error, [Always];
+    wrong_service: "wrong-service", Error, [Always];
+    service_selects_nothing: "service-selects-nothing", Error, [Always];
+    shared_address: "shared-address", Error, [Always];
+    own_cluster: "own-cluster", Error, [Always];
+    recovery_left_on: "recovery-left-on", Error, [PodReplaced];
+    leaves_on_stop: "leaves-on-stop", Warning, [PodReplaced];
+    changing_address: "changing-address", Warning, [PodReplaced];
+    no_spare_member: "no-spare-member", Warning, [NodeFails, Drain, Update];
+    no_grace_period: "no-grace-period", Error, [PodReplaced];
+    two_members: "two-members", Error, [NodeFails, PodReplaced];
+    bare_member: "bare-member", Error, [NodeFails, PodReplaced];
+    no_leader_election: "no-leader-election", Error, [Always];
+    no_peer_discovery: "no-peer-discovery", Warning, [NodeFails, PodReplaced];
+    default_identity: "default-identity", Warning, [NodeFails, PodReplaced];
+    surplus_in_list: "surplus-in-list", Warning, [PodReplaced];
+    service_with_address: "service-with-address", Warning, [Always];
+};

@@ -1,18 +1,10 @@
 //! Kubernetes kills members without notice, and may run two with the same name.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "no-grace-period",
-    severity: Severity::Error,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("no_grace_period.md"),
-    check,
-};
+use crate::View;
 
 /// The default of Kubernetes, in seconds.
 const DEFAULT: i64 = 30;
@@ -39,7 +31,7 @@ impl Words for NoGracePeriod {
 
 /// "This practice is unsafe and strongly discouraged":
 /// <https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees>.
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

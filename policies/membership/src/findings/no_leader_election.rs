@@ -1,21 +1,13 @@
 //! Several pods of a component act at once, because they elect no leader.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::container::{Role, containers};
 use workload::edit::Edit;
 
+use crate::View;
 use crate::leader::switched_off;
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "no-leader-election",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("no_leader_election.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct NoLeaderElection {
@@ -54,7 +46,7 @@ impl Words for NoLeaderElection {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if !runs_often(view)? {
         return Ok(());
     }

@@ -1,19 +1,11 @@
 //! Nothing tells the members how to find each other.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::topic;
 use workload::launch::Answer;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "no-peer-discovery",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("no_peer_discovery.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct NoPeerDiscovery<'a> {
@@ -43,7 +35,7 @@ impl Words for NoPeerDiscovery<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,18 +1,10 @@
 //! The settings of a system let no member be missing.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::launch::Traces;
 
-use crate::{Membership, View, spare};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "no-spare-member",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::Drain, Disruption::Update],
-    page: include_str!("no_spare_member.md"),
-    check,
-};
+use crate::{View, spare};
 
 #[derive(Serialize)]
 struct NoSpareMember<'a> {
@@ -38,7 +30,7 @@ impl Words for NoSpareMember<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let review = view.review;
     if review.kind() != policy::cluster::STATEFUL_SETS.kind {
         return Ok(());

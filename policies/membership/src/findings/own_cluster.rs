@@ -1,22 +1,14 @@
 //! Each member founds a cluster of its own.
 
 use policy::ensemble::host;
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::Setting;
 use workload::launch::{Found, OfPod};
 use workload::quote::Quote;
 
+use crate::View;
 use crate::member::Member;
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "own-cluster",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("own_cluster.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct OwnCluster {
@@ -73,7 +65,7 @@ fn is_minority(value: &str, members: i64) -> bool {
         .is_ok_and(|size| (2..=members / 2).contains(&size))
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

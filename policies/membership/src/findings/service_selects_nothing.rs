@@ -1,17 +1,9 @@
 //! The members find each other by a Service that does not select them.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "service-selects-nothing",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("service_selects_nothing.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct ServiceSelectsNothing<'a> {
@@ -44,7 +36,7 @@ impl Words for ServiceSelectsNothing<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,18 +1,10 @@
 //! The members use names that Kubernetes promises only for a headless Service.
 
-use policy::{Disruption, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::service::Governing;
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "service-with-address",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Always],
-    page: include_str!("service_with_address.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct ServiceWithAddress {
@@ -41,7 +33,7 @@ impl Words for ServiceWithAddress {
 
 /// `CoreDNS` also answers for other Services: `findServices` in `plugin/kubernetes/kubernetes.go`. But the specification asks for names
 /// of pods only for headless ones: <https://github.com/kubernetes/dns/blob/master/docs/specification.md>.
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

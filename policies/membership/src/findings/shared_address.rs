@@ -1,20 +1,12 @@
 //! All members advertise the same address.
 
 use policy::ensemble::host;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::topic;
 use workload::quote::Quote;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "shared-address",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("shared_address.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct SharedAddress<'a> {
@@ -47,7 +39,7 @@ impl Words for SharedAddress<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

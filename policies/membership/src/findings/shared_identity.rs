@@ -1,20 +1,12 @@
 //! All members have the same name or number.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::{Setting, topic};
 use workload::quote::Quote;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "shared-identity",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("shared_identity.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct SharedIdentity {
@@ -55,7 +47,7 @@ impl Words for SharedIdentity {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,17 +1,9 @@
 //! The list names members that do not exist.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "surplus-in-list",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("surplus_in_list.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct SurplusInList {
@@ -47,7 +39,7 @@ impl Words for SurplusInList {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,18 +1,10 @@
 //! A control plane has two members, which need each other.
 
 use policy::ensemble::ensemble_subject;
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "two-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("two_members.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct TwoMembers {
@@ -38,7 +30,7 @@ impl Words for TwoMembers {
 }
 
 /// The policy `odd-replicas` reports other ensembles. Static pods have no field with their number.
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(member) = view
         .single
         .first()

@@ -1,20 +1,12 @@
 //! The list of members has another name or number for a member than the member itself.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::topic;
 use workload::launch::OfPod;
 
+use crate::View;
 use crate::list::key;
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "wrong-identity",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("wrong_identity.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct WrongIdentity<'a> {
@@ -49,7 +41,7 @@ impl Words for WrongIdentity<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

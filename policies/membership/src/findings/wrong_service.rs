@@ -1,18 +1,10 @@
 //! The list of members names the pods by another Service than `spec.serviceName`.
 
 use policy::ensemble::host;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::{Membership, View};
-
-pub(crate) const RULE: Rule<Membership> = Rule {
-    code: "wrong-service",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("wrong_service.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct WrongService<'a> {
@@ -47,7 +39,7 @@ impl Words for WrongService<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
         return Ok(());
     };

@@ -1,23 +1,15 @@
 //! The AppArmor profile is `Unconfined`.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity};
+use policy::{Finding, Findings, RuleError};
 use workload::FieldError;
 use workload::edit::Edit;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::APPARMOR;
-use crate::{NonRoot, View};
 
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "apparmor",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("apparmor.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let annotations = view.unconfined_annotations()?;
     view.restricted(Scope::All, findings, |context| {
         let mut found = unconfined(context)?;

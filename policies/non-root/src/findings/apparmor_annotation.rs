@@ -1,22 +1,14 @@
 //! An annotation switches AppArmor off. It was used before there was a field.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 use workload::edit::Edit;
 use workload::{FieldError, Node};
 
 use crate::findings::apparmor::unconfined;
-use crate::words::{APPARMOR, Plain};
-use crate::{NonRoot, Profile, View};
+use crate::words::Plain;
+use crate::{Profile, View};
 
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "apparmor-annotation",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("apparmor_annotation.md"),
-    check,
-};
-
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.settings.profile != Profile::Restricted {
         return Ok(());
     }

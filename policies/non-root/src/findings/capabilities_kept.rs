@@ -1,21 +1,13 @@
 //! The container does not drop all capabilities.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity};
+use policy::{Finding, Findings, RuleError};
 use workload::FieldError;
 use workload::edit::Edit;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::{CAPABILITIES, Plain};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "capabilities-kept",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("capabilities_kept.md"),
-    check,
-};
 
 const WORDS: Plain = Plain {
     reason: "must drop all capabilities",
@@ -23,7 +15,7 @@ const WORDS: Plain = Plain {
     fix: "add ALL to capabilities.drop",
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::LinuxContainers, findings, capabilities_kept)
 }
 

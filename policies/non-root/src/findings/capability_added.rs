@@ -1,21 +1,13 @@
 //! The container adds a capability other than `NET_BIND_SERVICE`.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::{CAPABILITIES, REMOVE_OR_EXEMPT};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "capability-added",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("capability_added.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct CapabilityAdded<'a> {
@@ -36,7 +28,7 @@ impl Words for CapabilityAdded<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::LinuxContainers, findings, capabilities_added)
 }
 

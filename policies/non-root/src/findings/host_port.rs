@@ -1,20 +1,12 @@
 //! Pods use ports of their nodes, so two of them never share a node.
 
-use policy::{Disruption, Finding, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::container::{Container, containers};
 use workload::int_or_percent::{IntOrPercent, Rounding};
 use workload::{FieldError, Node};
 
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "host-port",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Update],
-    page: include_str!("host_port.md"),
-    check,
-};
+use crate::View;
 
 /// The workloads whose pods can share a node. Those of a `DaemonSet` are made for their nodes.
 const SHARING: [&str; 4] = [
@@ -75,7 +67,7 @@ impl Words for HostPort {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // Components of the cluster need the network of their nodes.
     if !SHARING.contains(&view.review.kind()) || view.review.namespace.name() == "kube-system" {
         return Ok(());

@@ -1,18 +1,10 @@
 //! The container is a `HostProcess` container.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
+use crate::View;
 use crate::controls::Scope;
 use crate::words::{NODE, Plain, REMOVE_OR_EXEMPT};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "host-process",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("host_process.md"),
-    check,
-};
 
 const WORDS: Plain = Plain {
     reason: "must not be a HostProcess container",
@@ -20,7 +12,7 @@ const WORDS: Plain = Plain {
     fix: REMOVE_OR_EXEMPT,
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::All, findings, |context| {
         context.not("windowsOptions.hostProcess", true, WORDS)
     })

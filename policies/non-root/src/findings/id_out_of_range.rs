@@ -1,22 +1,14 @@
 //! The ID of a user or a group is not one of those that the settings allow.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 use workload::{FieldError, Node};
 
+use crate::View;
 use crate::ids::Field;
 use crate::pod::Context;
 use crate::words::lacks_setting;
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "id-out-of-range",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("id_out_of_range.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct IdOutOfRange {
@@ -46,7 +38,7 @@ impl Words for IdOutOfRange {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // Kubernetes refuses these fields on Windows.
     if view.pod.is_windows {
         return Ok(());

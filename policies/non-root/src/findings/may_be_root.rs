@@ -1,6 +1,6 @@
 //! Nothing prevents that the container runs as root.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::FieldError;
@@ -9,15 +9,7 @@ use workload::edit::Edit;
 use crate::ids::Field;
 use crate::pod::Context;
 use crate::words::{CHOOSE_USER, ROOT, lacks_setting};
-use crate::{NonRoot, Profile, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "may-be-root",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("may_be_root.md"),
-    check,
-};
+use crate::{Profile, View};
 
 #[derive(Serialize)]
 struct MayBeRoot {
@@ -75,7 +67,7 @@ impl Words for MayBeRoot {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.allows_root {
         return Ok(());
     }

@@ -1,22 +1,14 @@
 //! A field with IDs is missing, though the settings require it.
 
-use policy::{Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
 
+use crate::View;
 use crate::ids::Field;
 use crate::pod::Context;
 use crate::words::lacks_setting;
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "missing-id",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("missing_id.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingId {
@@ -50,7 +42,7 @@ impl Words for MissingId {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // Kubernetes refuses these fields on Windows.
     if view.pod.is_windows {
         return Ok(());

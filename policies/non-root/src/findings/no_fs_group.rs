@@ -2,20 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use policy::{Disruption, Finding, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
 
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "no-fs-group",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Always],
-    page: include_str!("no_fs_group.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct NoFsGroup<'a> {
@@ -46,7 +38,7 @@ impl Words for NoFsGroup<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.review.kind() == "StatefulSet" {
         findings.add(no_fs_group(view))
     } else {

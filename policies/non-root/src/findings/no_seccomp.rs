@@ -1,19 +1,11 @@
 //! Neither the pod nor the container has a seccomp profile.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 use serde_json::json;
 
 use crate::pod::Context;
 use crate::words::{Plain, SECCOMP};
-use crate::{NonRoot, Profile, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "no-seccomp",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("no_seccomp.md"),
-    check,
-};
+use crate::{Profile, View};
 
 const FIELD: &str = "seccompProfile";
 
@@ -23,7 +15,7 @@ const WORDS: Plain = Plain {
     fix: "set seccompProfile: {type: RuntimeDefault}",
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let is_set = view.pod.context.node.get(FIELD)?.is_present();
     if is_set || view.pod.is_windows || view.settings.profile != Profile::Restricted {
         return Ok(());

@@ -1,21 +1,13 @@
 //! `allowPrivilegeEscalation` is not `false`.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity};
+use policy::{Finding, Findings, RuleError};
 use workload::FieldError;
 use workload::edit::Edit;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::Plain;
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "privilege-escalation",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("privilege_escalation.md"),
-    check,
-};
 
 const WORDS: Plain = Plain {
     reason: "must not allow privilege escalation",
@@ -23,7 +15,7 @@ const WORDS: Plain = Plain {
     fix: "set allowPrivilegeEscalation: false, and remove privileged and CAP_SYS_ADMIN if they are set",
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::LinuxContainers, findings, privilege_escalation)
 }
 

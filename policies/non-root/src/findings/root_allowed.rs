@@ -1,18 +1,10 @@
 //! `runAsNonRoot` is `false`.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
+use crate::View;
 use crate::controls::Scope;
 use crate::words::{CHOOSE_USER, Plain, ROOT};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "root-allowed",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("root_allowed.md"),
-    check,
-};
 
 const WORDS: Plain = Plain {
     reason: "must not set runAsNonRoot to false, which allows root",
@@ -20,7 +12,7 @@ const WORDS: Plain = Plain {
     fix: CHOOSE_USER,
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.allows_root {
         return Ok(());
     }

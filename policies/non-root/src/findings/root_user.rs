@@ -1,28 +1,19 @@
 //! The user is root.
 
-use policy::{Disruption, Finding, Findings, Rule, RuleError, Severity};
+use policy::{Finding, Findings, RuleError};
 use serde_json::Value;
 use workload::FieldError;
 use workload::container::Role;
 use workload::edit::Edit;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::{Plain, ROOT};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "root-user",
-    severity: Severity::Error,
-    // It is only more than good practice if the kubelet refuses the container.
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("root_user.md"),
-    check,
-};
 
 const NEVER_STARTS: &str = "Kubernetes does not start it, because runAsNonRoot is true";
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.allows_root {
         return Ok(());
     }

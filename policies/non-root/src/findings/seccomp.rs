@@ -1,18 +1,10 @@
 //! The seccomp profile is `Unconfined`.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
+use crate::View;
 use crate::controls::Scope;
 use crate::words::{Plain, SECCOMP};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "seccomp",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("seccomp.md"),
-    check,
-};
 
 const WORDS: Plain = Plain {
     reason: "must have a seccomp profile",
@@ -20,7 +12,7 @@ const WORDS: Plain = Plain {
     fix: "set seccompProfile.type to RuntimeDefault",
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::All, findings, |context| {
         context.one_of(
             "seccompProfile.type",

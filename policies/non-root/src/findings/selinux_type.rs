@@ -1,18 +1,10 @@
 //! The container has an SELinux type that is not for containers.
 
-use policy::{Findings, Rule, RuleError, Severity};
+use policy::{Findings, RuleError};
 
+use crate::View;
 use crate::controls::Scope;
 use crate::words::{Plain, SELINUX};
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "selinux-type",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("selinux_type.md"),
-    check,
-};
 
 const TYPES: [&str; 5] = [
     "",
@@ -28,7 +20,7 @@ const WORDS: Plain = Plain {
     fix: "remove the type from seLinuxOptions",
 };
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::All, findings, |context| {
         context.one_of("seLinuxOptions.type", &TYPES, WORDS)
     })

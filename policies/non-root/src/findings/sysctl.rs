@@ -1,22 +1,14 @@
 //! The pod sets a sysctl that is not known to be safe.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
 use workload::sysctl::SAFE;
 
+use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
-use crate::{NonRoot, View};
-
-pub(crate) const RULE: Rule<NonRoot> = Rule {
-    code: "sysctl",
-    severity: Severity::Setting("profile"),
-    disruptions: &[],
-    page: include_str!("sysctl.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct Sysctl<'a> {
@@ -37,7 +29,7 @@ impl Words for Sysctl<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::Pods, findings, unsafe_sysctls)
 }
 

@@ -1,18 +1,9 @@
 //! An autoscaler sets the number of members.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::view::{Judged, View};
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "autoscaled-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("autoscaled_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct AutoscaledMembers {
@@ -38,7 +29,7 @@ impl Words for AutoscaledMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Judged::Range { least, most } = &view.judged {
         let words = AutoscaledMembers {
             least: *least,

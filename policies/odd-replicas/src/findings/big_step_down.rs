@@ -1,19 +1,10 @@
 //! The request removes more members at once than the ensemble tolerates.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::count::majority_needed;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "big-step-down",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("big_step_down.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct BigStepDown {
@@ -72,7 +63,7 @@ impl Words for BigStepDown {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(count) = view.count()
         && let Some((removed, before, tolerated)) = count.big_step()
     {

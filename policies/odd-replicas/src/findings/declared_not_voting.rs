@@ -1,19 +1,10 @@
 //! The StatefulSet says that its members do not vote, but the catalogue knows that they do.
 
 use policy::quorum::QUORUM;
-use policy::{Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::view::{Judged, View};
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "declared-not-voting",
-    severity: Severity::Warning,
-    disruptions: &[],
-    page: include_str!("declared_not_voting.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct DeclaredNotVoting {
@@ -33,7 +24,7 @@ impl Words for DeclaredNotVoting {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Judged::DeclaredOtherwise { system } = view.judged {
         let declaration = view
             .review

@@ -1,20 +1,11 @@
 //! The number of members is even.
 
 use policy::quorum::tolerance;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::count::{Remedy, Wrong, majority_needed, survival};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "even-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("even_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct EvenMembers {
@@ -40,7 +31,7 @@ impl Words for EvenMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(count) = view
         .count()
         .filter(|count| view.settings.wrong(count) == Some(Wrong::Even))

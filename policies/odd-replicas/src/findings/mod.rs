@@ -3,24 +3,24 @@
 mod autoscaled_members;
 mod big_step_down;
 mod declared_not_voting;
-pub(crate) mod even_members;
+mod even_members;
 mod no_members;
-pub(crate) mod too_few_members;
+mod too_few_members;
 mod too_many_members;
 mod wrong_majority;
 
 use policy::Rule;
 
-use crate::OddReplicas;
+use crate::{OddReplicas, codes};
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<OddReplicas>] = &[
-    even_members::RULE,
-    too_few_members::RULE,
-    too_many_members::RULE,
-    big_step_down::RULE,
-    no_members::RULE,
-    autoscaled_members::RULE,
-    wrong_majority::RULE,
-    declared_not_voting::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<OddReplicas>] = policy::rules! {
+    even_members: codes::EVEN_MEMBERS, Error, [NodeFails, PodReplaced];
+    too_few_members: codes::TOO_FEW_MEMBERS, Error, [NodeFails, PodReplaced];
+    too_many_members: "too-many-members", Error, [];
+    big_step_down: "big-step-down", Error, [Always];
+    no_members: "no-members", Error, [Always];
+    autoscaled_members: "autoscaled-members", Error, [Always];
+    wrong_majority: "wrong-majority", Error, [NodeFails, ZoneFails, PodReplaced];
+    declared_not_voting: "declared-not-voting", Warning, [];
+};

@@ -1,18 +1,9 @@
 //! The request leaves no member, and the settings do not allow a shutdown.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "no-members",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("no_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct NoMembers;
@@ -31,7 +22,7 @@ impl Words for NoMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let empty = view
         .count()
         .filter(|count| count.now == 0 && !view.settings.allow_zero);

@@ -1,20 +1,11 @@
 //! There are more members than the settings allow.
 
 use policy::quorum::majority;
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::OddReplicas;
 use crate::count::Remedy;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "too-many-members",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("too_many_members.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct TooManyMembers {
@@ -44,7 +35,7 @@ impl Words for TooManyMembers {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if let Some(count) = view.count()
         && let Some(most) = view.settings.exceeded(count)
     {

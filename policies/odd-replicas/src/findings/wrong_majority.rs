@@ -1,26 +1,13 @@
 //! A setting tells the system how many members decide, and that number is no majority of the members.
 
 use policy::quorum::majority;
-use policy::{Disruption, Finding, Findings, Level, Review, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Review, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::catalogue::{settings_of, topic};
 use workload::container::containers;
 
-use crate::OddReplicas;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<OddReplicas> = Rule {
-    code: "wrong-majority",
-    severity: Severity::Error,
-    disruptions: &[
-        Disruption::NodeFails,
-        Disruption::ZoneFails,
-        Disruption::PodReplaced,
-    ],
-    page: include_str!("wrong_majority.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct WrongMajority {
@@ -55,7 +42,7 @@ impl Words for WrongMajority {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // Only a `StatefulSet` has containers.
     let count = view.count().filter(|_| view.review.kind() == "StatefulSet");
     count.map_or(Ok(()), |count| findings.add(of_set(view.review, count.now)))

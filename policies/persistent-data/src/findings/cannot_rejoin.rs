@@ -1,19 +1,11 @@
 //! A member loses its data together with its pod, and cannot come back without it.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::loss::Loss;
 use crate::names::Names;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "cannot-rejoin",
-    severity: Severity::Error,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("cannot_rejoin.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct CannotRejoin {
@@ -37,7 +29,7 @@ impl Words for CannotRejoin {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for (data, loss) in view.losses()? {
         if let Loss::Member(why) = loss
             && !view.is_reported_as_empty_dir(data)

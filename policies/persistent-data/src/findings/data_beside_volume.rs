@@ -1,23 +1,15 @@
 //! A member has a volume, but its image writes data to another directory.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::catalogue::topic;
 use workload::container::Role;
 use workload::launch::{Answer, Traces, is_in};
 
+use crate::View;
 use crate::data::Server;
 use crate::kept::{Home, directories};
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "data-beside-volume",
-    severity: Severity::Error,
-    disruptions: &[Disruption::FullRestart],
-    page: include_str!("data_beside_volume.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct DataBesideVolume<'a> {
@@ -50,7 +42,7 @@ impl Words for DataBesideVolume<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for server in view.servers()? {
         if server.launch.container().role == Role::Regular {
             let finding = judge(view, server).transpose();

@@ -1,20 +1,12 @@
 //! A member keeps its data in a volume that is deleted with the pod.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::loss::Loss;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "data-in-empty-dir",
-    severity: Severity::Error,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("data_in_empty_dir.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -45,7 +37,7 @@ impl Words for DataInEmptyDir {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for (data, loss) in view.losses()? {
         let (level, why) = match loss {
             _ if !matches!(data.place, Place::EmptyDir(_)) => continue,

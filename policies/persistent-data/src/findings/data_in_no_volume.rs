@@ -1,20 +1,12 @@
 //! A member keeps its data outside of lasting volumes, and copies it from the others after each restart.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::loss::Loss;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "data-in-no-volume",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::FullRestart],
-    page: include_str!("data_in_no_volume.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct DataInNoVolume {
@@ -36,7 +28,7 @@ impl Words for DataInNoVolume {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for (data, loss) in view.losses()? {
         if loss == Loss::Copy && !matches!(data.place, Place::EmptyDir(_)) {
             findings.push(data.finding(

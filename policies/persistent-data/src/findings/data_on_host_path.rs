@@ -1,20 +1,12 @@
 //! A member keeps its data on its node, but can move to another one.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::{FieldError, Node};
 
+use crate::View;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "data-on-host-path",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("data_on_host_path.md"),
-    check,
-};
 
 /// Labels that all nodes of a usual cluster share.
 const COMMON: [&str; 4] = [
@@ -46,7 +38,7 @@ impl Words for DataOnHostPath {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.is_static || is_tied(&view.pod.get("spec")?)? {
         return Ok(());
     }

@@ -1,22 +1,14 @@
 //! `fsGroup` lets the group read a file that the system accepts only if it is private.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::is_copy_of;
 use workload::edit::Edit;
 use workload::launch::Traces;
 
+use crate::View;
 use crate::data::Server;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "group-opens-file",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("group_opens_file.md"),
-    check,
-};
 
 const ON_ROOT_MISMATCH: &str = "OnRootMismatch";
 
@@ -50,7 +42,7 @@ impl Words for GroupOpensFile<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for Server { system, launch } in view.servers()? {
         let container = launch.container();
         let file = system.private_file();

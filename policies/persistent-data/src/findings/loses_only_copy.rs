@@ -1,20 +1,12 @@
 //! The only copy of the data of a system is deleted together with its pod.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::loss::Loss;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "loses-only-copy",
-    severity: Severity::Error,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("loses_only_copy.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct LosesOnlyCopy {
@@ -43,7 +35,7 @@ impl Words for LosesOnlyCopy {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for (data, loss) in view.losses()? {
         if loss == Loss::OnlyCopy {
             // The name `ephemeral` says that the volume is deleted with the pod. A database in a Deployment is often one for tests.

@@ -1,19 +1,11 @@
 //! A scale to 0, which stops the system, deletes all its data.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "scale-deletes-data",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::FullRestart],
-    page: include_str!("scale_deletes_data.md"),
-    check,
-};
+use crate::View;
 
 #[derive(Serialize)]
 struct ScaleDeletesData {
@@ -37,7 +29,7 @@ impl Words for ScaleDeletesData {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let spec = view.review.object.get("spec")?;
     let policy = spec.dig("persistentVolumeClaimRetentionPolicy.whenScaled")?;
     let has_claims = !spec.items_at("volumeClaimTemplates")?.is_empty();

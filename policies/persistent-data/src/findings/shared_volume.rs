@@ -1,20 +1,12 @@
 //! All members write into the same directory of one volume.
 
 use policy::quorum::all_members;
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 
+use crate::View;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "shared-volume",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("shared_volume.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct SharedVolume {
@@ -42,7 +34,7 @@ impl Words for SharedVolume {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for data in view.data()? {
         if matches!(data.place, Place::Shared(_)) && !data.is_divided && view.members > 1 {
             findings.push(data.finding(

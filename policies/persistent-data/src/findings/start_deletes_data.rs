@@ -1,20 +1,12 @@
 //! A script deletes the data of a member at each start.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::launch::Traces;
 
 use crate::data::Server;
 use crate::kept::{Home, directories};
-use crate::{PersistentData, View, deletion};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "start-deletes-data",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("start_deletes_data.md"),
-    check,
-};
+use crate::{View, deletion};
 
 #[derive(Serialize)]
 struct StartDeletesData<'a> {
@@ -44,7 +36,7 @@ impl Words for StartDeletesData<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for Server { system, launch } in view.servers()? {
         let traces = Traces::new(launch, view.members.into());
         let mut steps = traces.with_preparing().flat_map(|launch| launch.steps());

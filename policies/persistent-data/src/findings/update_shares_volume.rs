@@ -1,22 +1,14 @@
 //! The rolling update of a Deployment starts a second database on the volume of the first.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::edit::Edit;
 use workload::int_or_percent::{IntOrPercent, Rounding};
 
+use crate::View;
 use crate::names::Names;
 use crate::volume::Place;
-use crate::{PersistentData, View};
-
-pub(crate) const RULE: Rule<PersistentData> = Rule {
-    code: "update-shares-volume",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Update],
-    page: include_str!("update_shares_volume.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UpdateSharesVolume {
@@ -42,7 +34,7 @@ impl Words for UpdateSharesVolume {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if !view.is_deployment() {
         return Ok(());
     }

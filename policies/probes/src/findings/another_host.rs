@@ -2,22 +2,13 @@
 
 use std::net::IpAddr;
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::edit::Edit;
 
 use crate::probe::{Handler, Kind};
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "another-host",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails],
-    page: include_str!("another_host.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct AnotherHost {
@@ -40,7 +31,7 @@ impl Words for AnotherHost {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // On the node's network, the pod has no other address than the node's.
     if view.pod.boolean_at("hostNetwork")? == Some(true) {
         return Ok(());

@@ -1,19 +1,11 @@
 //! The container has a probe that the settings forbid.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::probe::Kind;
-use crate::settings::{Probes, Want};
+use crate::settings::Want;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "forbidden-probe",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("forbidden_probe.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct ForbiddenProbe {
@@ -30,7 +22,7 @@ impl Words for ForbiddenProbe {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
         let kinds = container.probes.iter().map(|probe| probe.kind);
         let forbidden =

@@ -2,23 +2,14 @@
 
 use k8s_openapi::api::core::v1::{HTTPGetAction, TCPSocketAction};
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 
 use crate::container::ProbedContainer;
 use crate::liveness::Concern;
 use crate::probe::{Handler, Kind, Probe};
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "identical-probes",
-    severity: Severity::Warning,
-    disruptions: &[],
-    page: include_str!("identical_probes.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct Identical;
@@ -34,7 +25,7 @@ impl Words for Identical {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(view, findings, |container, liveness, concern| {
         match (concern, view.probe(container, Kind::Readiness)) {
             (Concern::Similarity, Some(readiness)) => identical(container, liveness, readiness),

@@ -1,20 +1,11 @@
 //! The liveness probe succeeds only on the primary.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::liveness::{Concern, ask_port};
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "liveness-asks-primary",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("liveness_asks_primary.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct AsksPrimary {
@@ -47,7 +38,7 @@ impl Words for AsksPrimary {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(view, findings, |container, liveness, concern| {
         let Concern::AsksPrimary {
             wants_replica,

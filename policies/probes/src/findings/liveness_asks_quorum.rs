@@ -1,20 +1,11 @@
 //! The liveness probe fails if the cluster has no majority.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::liveness::{Concern, ask_port};
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "liveness-asks-quorum",
-    severity: Severity::Error,
-    disruptions: &[Disruption::ZoneFails, Disruption::FullRestart],
-    page: include_str!("liveness_asks_quorum.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct AsksQuorum {
@@ -41,7 +32,7 @@ impl Words for AsksQuorum {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(view, findings, |container, liveness, concern| {
         let Concern::AsksQuorum { system, field } = concern else {
             return Ok(None);

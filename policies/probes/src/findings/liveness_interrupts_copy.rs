@@ -1,6 +1,6 @@
 //! The liveness probe fails while a new member still copies its data.
 
-use policy::{Disruption, Finding, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::catalogue::Copying;
@@ -10,16 +10,7 @@ use workload::{FieldError, health};
 use crate::container::ProbedContainer;
 use crate::liveness::Concern;
 use crate::probe::{Handler, Kind, Probe, runs};
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "liveness-interrupts-copy",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("liveness_interrupts_copy.md"),
-    check,
-};
 
 /// The seconds that a startup probe gives a member to copy all data.
 const COPY_TIME: i64 = 3600;
@@ -46,7 +37,7 @@ impl Words for InterruptsCopy {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(
         view,
         findings,

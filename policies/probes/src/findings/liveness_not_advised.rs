@@ -1,21 +1,12 @@
 //! The vendor of the system advises against a liveness probe.
 
-use policy::{Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
 use crate::liveness::Concern;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "liveness-not-advised",
-    severity: Severity::Warning,
-    disruptions: &[],
-    page: include_str!("liveness_not_advised.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct NotAdvised {
@@ -40,7 +31,7 @@ impl Words for NotAdvised {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(view, findings, |container, _, concern| {
         let Concern::NotAdvised { system, vendor } = concern else {
             return Ok(None);

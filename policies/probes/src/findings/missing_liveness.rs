@@ -1,20 +1,11 @@
 //! The container has no liveness probe.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::missing;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "missing-liveness",
-    severity: Severity::Setting("liveness"),
-    disruptions: &[],
-    page: include_str!("missing_liveness.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingLiveness {
@@ -42,7 +33,7 @@ impl Words for MissingLiveness {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     missing::report(view, findings, Kind::Liveness, |container| {
         MissingLiveness {
             system: container.system.map(|system| system.id),

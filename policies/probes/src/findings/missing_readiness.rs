@@ -1,21 +1,12 @@
 //! The container has no readiness probe.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::{Asks, Handler, System};
 
 use crate::missing;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "missing-readiness",
-    severity: Severity::Setting("readiness"),
-    disruptions: &[Disruption::Drain, Disruption::Update],
-    page: include_str!("missing_readiness.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingReadiness {
@@ -66,7 +57,7 @@ impl Words for MissingReadiness {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     missing::report(view, findings, Kind::Readiness, |container| {
         let joined = container
             .system

@@ -1,20 +1,11 @@
 //! The container has no startup probe.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::missing;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "missing-startup",
-    severity: Severity::Setting("startup"),
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("missing_startup.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingStartup;
@@ -33,6 +24,6 @@ impl Words for MissingStartup {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     missing::report(view, findings, Kind::Startup, |_| MissingStartup)
 }

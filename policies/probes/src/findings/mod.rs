@@ -11,42 +11,42 @@ mod missing_liveness;
 mod missing_readiness;
 mod missing_startup;
 mod out_of_bounds;
-pub(crate) mod readiness_cannot_fail;
+mod readiness_cannot_fail;
 mod readiness_waits_for_green;
 pub(crate) mod ready_while_sealed;
 mod refused_command;
 mod refused_probe;
 mod short_startup;
-pub(crate) mod start_deadlock;
+mod start_deadlock;
 mod timeout_above_period;
 mod unknown_path;
 mod unknown_port;
 
 use policy::Rule;
 
-use crate::Probes;
+use crate::{Probes, codes};
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<Probes>] = &[
-    missing_liveness::RULE,
-    missing_readiness::RULE,
-    missing_startup::RULE,
-    liveness_asks_primary::RULE,
-    liveness_asks_quorum::RULE,
-    start_deadlock::RULE,
-    unknown_port::RULE,
-    refused_probe::RULE,
-    refused_command::RULE,
-    unknown_path::RULE,
-    forbidden_probe::RULE,
-    out_of_bounds::RULE,
-    readiness_waits_for_green::RULE,
-    readiness_cannot_fail::RULE,
-    ready_while_sealed::RULE,
-    liveness_interrupts_copy::RULE,
-    liveness_not_advised::RULE,
-    identical_probes::RULE,
-    short_startup::RULE,
-    another_host::RULE,
-    timeout_above_period::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<Probes>] = policy::rules! {
+    missing_liveness: "missing-liveness", Setting("liveness"), [];
+    missing_readiness: "missing-readiness", Setting("readiness"), [Drain, Update];
+    missing_startup: "missing-startup", Setting("startup"), [PodReplaced];
+    liveness_asks_primary: "liveness-asks-primary", Error, [Always];
+    liveness_asks_quorum: "liveness-asks-quorum", Error, [ZoneFails, FullRestart];
+    start_deadlock: codes::START_DEADLOCK, Error, [FullRestart];
+    unknown_port: "unknown-port", Error, [Always];
+    refused_probe: "refused-probe", Error, [Always];
+    refused_command: "refused-command", Error, [Always];
+    unknown_path: "unknown-path", Error, [Always];
+    forbidden_probe: "forbidden-probe", Error, [];
+    out_of_bounds: "out-of-bounds", Error, [];
+    readiness_waits_for_green: "readiness-waits-for-green", Warning, [NodeFails, PodReplaced];
+    readiness_cannot_fail: codes::READINESS_CANNOT_FAIL, Warning, [Drain, Update];
+    ready_while_sealed: codes::READY_WHILE_SEALED, Warning, [Drain, Update];
+    liveness_interrupts_copy: "liveness-interrupts-copy", Warning, [PodReplaced];
+    liveness_not_advised: "liveness-not-advised", Warning, [];
+    identical_probes: "identical-probes", Warning, [];
+    short_startup: "short-startup", Warning, [PodReplaced];
+    another_host: "another-host", Warning, [NodeFails];
+    timeout_above_period: "timeout-above-period", Setting("timeoutAbovePeriod"), [];
+};

@@ -1,23 +1,14 @@
 //! A number of the probe is outside of the bounds in the settings.
 
-use policy::{Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
 
 use crate::container::ProbedContainer;
 use crate::probe::{BUDGET, Kind, Probe, runs};
-use crate::settings::Probes;
 use crate::validation::{GRACE, NUMBERS};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "out-of-bounds",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("out_of_bounds.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct OutOfBounds {
@@ -52,7 +43,7 @@ impl Words for OutOfBounds {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let has_bound = |field: &&str| {
         Kind::ALL
             .into_iter()

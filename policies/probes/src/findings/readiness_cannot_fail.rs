@@ -1,20 +1,11 @@
 //! The readiness probe of a member succeeds whatever happens.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::health;
 
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "readiness-cannot-fail",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Drain, Disruption::Update],
-    page: include_str!("readiness_cannot_fail.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct CannotFail;
@@ -34,7 +25,7 @@ impl Words for CannotFail {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
         // A startup probe also keeps a new pod from being ready.
         let is_needed = container.votes() && container.probe(Kind::Startup).is_none();

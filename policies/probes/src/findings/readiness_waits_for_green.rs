@@ -1,22 +1,13 @@
 //! The readiness probe waits until the whole cluster is green.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::WaitsForAll;
 use workload::edit::Edit;
 use workload::{FieldError, health};
 
 use crate::probe::{Handler, Kind, Probe};
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "readiness-waits-for-green",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::NodeFails, Disruption::PodReplaced],
-    page: include_str!("readiness_waits_for_green.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct WaitsForGreen {
@@ -40,7 +31,7 @@ impl Words for WaitsForGreen {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let has_peers = findings.read(view.has_peers())?.unwrap_or_default();
     view.check_containers(findings, |container| {
         let Some(probe) = view.probe(container, Kind::Readiness).filter(|_| has_peers) else {

@@ -1,22 +1,13 @@
 //! The readiness probe passes while the member waits for a person.
 
-use policy::{Disruption, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use serde_json::Value;
 use workload::{FieldError, Node, health};
 
 use crate::container::ProbedContainer;
 use crate::probe::{Kind, Probe};
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "ready-while-sealed",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::Drain, Disruption::Update],
-    page: include_str!("ready_while_sealed.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct ReadyWhileSealed;
@@ -35,7 +26,7 @@ impl Words for ReadyWhileSealed {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
         let Some(probe) = view.probe(container, Kind::Readiness) else {
             return Ok(None);

@@ -1,6 +1,6 @@
 //! The server refuses the command that the probe sends.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::catalogue::topic;
@@ -10,16 +10,7 @@ use workload::{FieldError, Path, health};
 
 use crate::container::ProbedContainer;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "refused-command",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("refused_command.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct RefusedCommand {
@@ -46,7 +37,7 @@ impl Words for RefusedCommand {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
         let Some(system) = container.system else {
             return Ok(None);

@@ -1,21 +1,12 @@
 //! Kubernetes refuses the probe.
 
-use policy::{Disruption, Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::container::ProbedContainer;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::validation::{Must, NUMBERS, Refused, refused_handler, refused_number};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "refused-probe",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("refused_probe.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(untagged)]
@@ -62,7 +53,7 @@ impl Words for RefusedProbe {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     for container in view
         .containers
         .iter()

@@ -1,20 +1,11 @@
 //! The startup probe gives less time than the liveness probe would without it.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::System;
 
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "short-startup",
-    severity: Severity::Warning,
-    disruptions: &[Disruption::PodReplaced],
-    page: include_str!("short_startup.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct ShortStartup {
@@ -35,7 +26,7 @@ impl Words for ShortStartup {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
         let probes = view
             .probe(container, Kind::Startup)

@@ -1,6 +1,6 @@
 //! After a full stop, the StatefulSet does not start again.
 
-use policy::{Disruption, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::{Asks, Handler, ProbeFact};
 use workload::edit::Edit;
@@ -8,16 +8,7 @@ use workload::{FieldError, Path};
 
 use crate::container::ProbedContainer;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "start-deadlock",
-    severity: Severity::Error,
-    disruptions: &[Disruption::FullRestart],
-    page: include_str!("start_deadlock.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct StartDeadlock {
@@ -60,7 +51,7 @@ impl Words for StartDeadlock {
 
 /// The first member becomes ready only with the others, and until then the controller creates no other one (`processReplica` in
 /// `pkg/controller/statefulset/stateful_set_control.go`).
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if !view.votes_in_order()? {
         return Ok(());
     }

@@ -1,21 +1,12 @@
 //! The probe may take longer than its period.
 
 use policy::settings::Action;
-use policy::{Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "timeout-above-period",
-    severity: Severity::Setting("timeoutAbovePeriod"),
-    disruptions: &[],
-    page: include_str!("timeout_above_period.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct TimeoutAbovePeriod {
@@ -44,7 +35,7 @@ impl Words for TimeoutAbovePeriod {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_probes(findings, |container, probe| {
         let numbers = probe
             .number("timeoutSeconds")?

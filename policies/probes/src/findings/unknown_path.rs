@@ -1,21 +1,12 @@
 //! The version of the system does not know the path that the probe asks for.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
 use super::missing_readiness::joined;
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "unknown-path",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("unknown_path.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UnknownPath {
@@ -52,7 +43,7 @@ impl Words for UnknownPath {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_probes(findings, |container, probe| {
         let (Some(system), Some((fact, field))) = (container.system, container.fact(probe)?) else {
             return Ok(None);

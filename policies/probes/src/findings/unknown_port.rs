@@ -4,22 +4,13 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use serde_json::Value;
 use workload::edit::Edit;
 
 use crate::probe::Kind;
-use crate::settings::Probes;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<Probes> = Rule {
-    code: "unknown-port",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("unknown_port.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct UnknownPort {
@@ -53,7 +44,7 @@ impl Words for UnknownPort {
 
 /// The kubelet looks for the name only in the container (`ResolveContainerPort` in `pkg/probe/util.go`). Without a port, the probe has no
 /// result (`doProbe` in `pkg/kubelet/prober/worker.go`).
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let numbers = LazyCell::new(|| numbers_by_name(view));
     view.check_probes(findings, |container, probe| {
         let Some(handler) = probe.handler()? else {

@@ -1,20 +1,11 @@
 //! A container can use more than the maximum.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List, Remedy, measure, of_pod};
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "above-max",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("above_max.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -41,7 +32,7 @@ impl Words for AboveMax {
 }
 
 /// Compares as `maxConstraint` in `plugin/pkg/admission/limitranger/admission.go` does.
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         let Some(max) = &view.settings.bounds(amounts.resource).max else {
             return Ok(None);

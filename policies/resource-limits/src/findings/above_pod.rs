@@ -1,21 +1,13 @@
 //! The containers have more than the pod as a whole.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
+use crate::Qos;
 use crate::amounts::{Amount, Amounts};
 use crate::pod::Shortage;
 use crate::view::View;
-use crate::{Qos, ResourceLimits};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "above-pod",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("above_pod.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(untagged, rename_all_fields = "camelCase")]
@@ -60,7 +52,7 @@ impl Words for AbovePod {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each_of_pod(findings, |pod| {
         let remedy = pod.raised(view.settings.qos == Qos::Guaranteed);
         match pod.shortage() {

@@ -1,21 +1,12 @@
 //! A request is below the minimum, or a memory limit is so small that its unit must be wrong.
 
-use policy::{Disruption, Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List, Remedy, measure, of_pod};
 use crate::bounds::{Resource, is_tiny};
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "below-min",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("below_min.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -63,7 +54,7 @@ impl Words for BelowMin {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         if view.state(amounts)? != State::Complete {
             return Ok(None);

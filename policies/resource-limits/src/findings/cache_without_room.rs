@@ -1,23 +1,14 @@
 //! The memory that a system may fill with data leaves too little of the memory limit.
 
-use policy::{Disruption, Finding, Findings, Level, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::Memory;
 use workload::launch::{Launch, Traces};
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::List;
 use crate::bounds::Resource;
 use crate::view::View;
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "cache-without-room",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("cache_without_room.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct CacheWithoutRoom<'a> {
@@ -55,7 +46,7 @@ impl Words for CacheWithoutRoom<'_> {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let pod = view.pod(Resource::Memory).ok();
     let pod_limit = pod.as_ref().and_then(|pod| pod.positive(List::Limits));
     let launches = view.review.pod(view.review.pod_spec()?, None);

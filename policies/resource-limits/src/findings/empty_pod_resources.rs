@@ -1,20 +1,12 @@
 //! The pod as a whole has resources, but neither cpu nor memory, and Kubernetes ignores those of its containers.
 
-use policy::{Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
+use crate::Qos;
 use crate::bounds::Resource;
 use crate::view::{State, View};
-use crate::{Qos, ResourceLimits};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "empty-pod-resources",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("empty_pod_resources.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -41,7 +33,7 @@ impl Words for EmptyPodResources {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let needs_guaranteed = view.settings.qos == Qos::Guaranteed;
     // Otherwise, the pod would be BestEffort anyway.
     let has_or_needs_some = || {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use policy::{Disruption, Finding, Findings, Level, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use serde_json::json;
 use workload::FieldError;
@@ -10,19 +10,10 @@ use workload::edit::Edit;
 use workload::launch::Launch;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::List;
 use crate::bounds::Resource;
 use crate::heap::{self, Heap, Room};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "heap-without-room",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("heap_without_room.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -81,7 +72,7 @@ impl Words for HeapWithoutRoom {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let pod = view.pod(Resource::Memory).ok();
     let pod_limit = pod.as_ref().and_then(|pod| pod.positive(List::Limits));
     let launches = view.review.pod(view.review.pod_spec()?, None);

@@ -1,20 +1,11 @@
 //! A container has a lower limit than the settings allow.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List, Remedy, measure, of_pod};
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "limit-below-min",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("limit_below_min.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -41,7 +32,7 @@ impl Words for LimitBelowMin {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         let Some(min_limit) = &view.settings.bounds(amounts.resource).min_limit else {
             return Ok(None);

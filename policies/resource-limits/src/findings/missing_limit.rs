@@ -1,20 +1,11 @@
 //! A container lacks a limit, so it can take what others need.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List};
 use crate::bounds::Resource;
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "missing-limit",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("missing_limit.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -58,7 +49,7 @@ impl Words for MissingLimit {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| match view.state(amounts)? {
         State::NoLimit { lacks_request } if !view.needs_equal_amounts(amounts.resource) => {
             let words = |amount| MissingLimit {

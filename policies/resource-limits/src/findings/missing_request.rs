@@ -1,20 +1,11 @@
 //! A container lacks a request, so nothing is reserved for it.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List};
 use crate::bounds::Resource;
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "missing-request",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("missing_request.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct MissingRequest(Amount);
@@ -46,7 +37,7 @@ impl Words for MissingRequest {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         let is_missing = view.state(amounts)? == State::NoRequest;
         Ok(is_missing.then(|| view.missing(amounts, List::Requests, true, MissingRequest)))

@@ -3,9 +3,9 @@
 mod above_max;
 mod above_pod;
 mod below_min;
-pub(crate) mod cache_without_room;
+mod cache_without_room;
 mod empty_pod_resources;
-pub(crate) mod heap_without_room;
+mod heap_without_room;
 mod limit_below_min;
 mod missing_limit;
 mod missing_request;
@@ -16,21 +16,21 @@ mod wide_ratio;
 
 use policy::Rule;
 
-use crate::ResourceLimits;
+use crate::{ResourceLimits, codes};
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<ResourceLimits>] = &[
-    missing_request::RULE,
-    missing_limit::RULE,
-    heap_without_room::RULE,
-    cache_without_room::RULE,
-    request_above_limit::RULE,
-    below_min::RULE,
-    above_max::RULE,
-    request_above_max::RULE,
-    limit_below_min::RULE,
-    wide_ratio::RULE,
-    not_guaranteed::RULE,
-    above_pod::RULE,
-    empty_pod_resources::RULE,
-];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<ResourceLimits>] = policy::rules! {
+    missing_request: "missing-request", Error, [];
+    missing_limit: "missing-limit", Error, [];
+    heap_without_room: codes::HEAP_WITHOUT_ROOM, Error, [Always];
+    cache_without_room: codes::CACHE_WITHOUT_ROOM, Error, [Always];
+    request_above_limit: "request-above-limit", Error, [Always];
+    below_min: "below-min", Error, [Always];
+    above_max: "above-max", Error, [];
+    request_above_max: "request-above-max", Error, [];
+    limit_below_min: "limit-below-min", Error, [];
+    wide_ratio: "wide-ratio", Setting("maxLimitRequestRatio"), [];
+    not_guaranteed: "not-guaranteed", Error, [];
+    above_pod: "above-pod", Error, [Always];
+    empty_pod_resources: "empty-pod-resources", Error, [];
+};

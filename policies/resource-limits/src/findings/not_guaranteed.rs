@@ -1,19 +1,11 @@
 //! A limit is missing or is not the request, so the pod is not Guaranteed.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 
+use crate::Qos;
 use crate::amounts::{Amount, Amounts, List, Remedy};
 use crate::view::{State, View};
-use crate::{Qos, ResourceLimits};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "not-guaranteed",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("not_guaranteed.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(untagged, rename_all_fields = "camelCase")]
@@ -48,7 +40,7 @@ impl Words for NotGuaranteed {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.settings.qos != Qos::Guaranteed {
         return Ok(());
     }

@@ -1,20 +1,11 @@
 //! A request is above its limit.
 
-use policy::{Disruption, Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, Amounts, List, Remedy};
 use crate::view::View;
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "request-above-limit",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Always],
-    page: include_str!("request_above_limit.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct RequestAboveLimit {
@@ -37,7 +28,7 @@ impl Words for RequestAboveLimit {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         Ok(above_limit(
             amounts,

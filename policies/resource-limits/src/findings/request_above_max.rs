@@ -1,20 +1,11 @@
 //! A container reserves more than the settings allow.
 
-use policy::{Findings, Rule, RuleError, Severity, Words};
+use policy::{Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, List, Remedy, measure, of_pod};
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "request-above-max",
-    severity: Severity::Error,
-    disruptions: &[],
-    page: include_str!("request_above_max.md"),
-    check,
-};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -41,7 +32,7 @@ impl Words for RequestAboveMax {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         let Some(max_request) = &view.settings.bounds(amounts.resource).max_request else {
             return Ok(None);

@@ -1,21 +1,12 @@
 //! A limit is too many times its request.
 
-use policy::{Finding, Findings, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::quantity::Quantity;
 
-use crate::ResourceLimits;
 use crate::amounts::{Amount, Amounts, List, Remedy, measure};
 use crate::bounds::{Bounds, Resource};
 use crate::view::{State, View};
-
-pub(crate) const RULE: Rule<ResourceLimits> = Rule {
-    code: "wide-ratio",
-    severity: Severity::Setting("maxLimitRequestRatio"),
-    disruptions: &[],
-    page: include_str!("wide_ratio.md"),
-    check,
-};
 
 #[derive(Serialize)]
 struct WideRatio {
@@ -44,7 +35,7 @@ impl Words for WideRatio {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.each(findings, |amounts| {
         let is_judged =
             view.state(amounts)? == State::Complete && !view.needs_equal_amounts(amounts.resource);

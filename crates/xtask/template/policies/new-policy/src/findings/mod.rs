@@ -6,5 +6,7 @@ use policy::Rule;
 
 use crate::NewPolicy;
 
-/// The rules, in the order in which users see their findings.
-pub(crate) const ALL: &[Rule<NewPolicy>] = &[short_history::RULE];
+/// The rules, in the order in which users see their findings: file, code, level, and the disruptions that cause a failure.
+pub(crate) const ALL: &[Rule<NewPolicy>] = policy::rules! {
+    short_history: "short-history", Error, [Update];
+};

@@ -1,17 +1,9 @@
 //! The StatefulSet keeps too few former revisions.
 
-use policy::{Disruption, Finding, Findings, Problem, Rule, RuleError, Severity, Words};
+use policy::{Finding, Findings, Problem, RuleError, Words};
 use serde::Serialize;
 
-use crate::{NewPolicy, View};
-
-pub(crate) const RULE: Rule<NewPolicy> = Rule {
-    code: "short-history",
-    severity: Severity::Error,
-    disruptions: &[Disruption::Update],
-    page: include_str!("short_history.md"),
-    check,
-};
+use crate::View;
 
 /// The number of revisions if the manifest does not set it: `SetDefaults_StatefulSet` in `pkg/apis/apps/v1/defaults.go`.
 const DEFAULT: i64 = 10;
@@ -41,7 +33,7 @@ impl Words for ShortHistory {
     }
 }
 
-fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let at_least = view.settings.at_least;
     let limit = view.review.object.dig("spec.revisionHistoryLimit")?;
     let kept = limit.int32()?.map_or(DEFAULT, i64::from);
