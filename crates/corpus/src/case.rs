@@ -140,11 +140,6 @@ pub struct Case {
 }
 
 impl Case {
-    /// Returns whether the cluster has any objects: other ones, or the one that is scaled.
-    pub fn has_world(&self) -> bool {
-        !self.others.is_empty() || self.header.scale.is_some()
-    }
-
     /// Reads a case file.
     ///
     /// # Errors

@@ -44,7 +44,8 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
 
-use policy::Entry;
+use policy::request::Kind;
+use policy::{Configured, Entry, Finding, Request};
 use serde_json::{Map, Value};
 
 pub use case::{Case, CaseError, Expect, Header, Scale};
@@ -88,6 +89,29 @@ pub fn check_policy<P: policy::Policy>() {
         let answer = (Entry::of::<P>().validate)(&payload, &|namespace| world.namespace(namespace));
         Ok(answer.to_string().into_bytes())
     });
+}
+
+/// Returns the findings of the policy with its default settings about a new object, in an empty namespace.
+///
+/// # Panics
+/// If the policy or the object cannot be read. This is a part of a test.
+pub fn findings<P: policy::Policy>(object: &Value) -> Vec<Finding> {
+    let api_version = object["apiVersion"].as_str().unwrap_or_default();
+    let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
+    let kind = object["kind"].as_str().unwrap_or_default();
+    let request = Request::create(
+        Kind {
+            group,
+            version,
+            kind,
+        },
+        Some("a"),
+        "",
+        object,
+    );
+    let world = World::of(P::NAME, []).unwrap_or_else(|error| fail(&error));
+    let policy = Configured::<P>::new(&Value::Null).unwrap_or_else(|it| fail(&it.to_string()));
+    policy.evaluate(&request, &*world.namespace("a")).findings
 }
 
 /// Runs every case of the policy through `judge`.

@@ -339,14 +339,14 @@ impl<'a> Namespace<'a> {
         }
     }
 
-    /// Returns the `ConfigMap` of this name. `None` if it does not exist, or if the policy may not read it.
-    pub(crate) fn config_map(&self, name: &str) -> Option<Arc<Value>> {
+    /// Returns the object of the core API with a name that a manifest has. `None` if it does not exist, or if the policy may not read it.
+    pub fn find(&self, kind: &str, name: &str) -> Option<Arc<Value>> {
         // The API server checks names only after mutating policies, and clients put them into a path.
         let is_name = !name.is_empty()
             && name
                 .bytes()
                 .all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.'));
-        is_name.then(|| self.get("v1", "ConfigMap", name).ok().flatten())?
+        is_name.then(|| self.get("v1", kind, name).ok().flatten())?
     }
 
     /// Returns the result of `read` for the namespace. The checker judges all objects of a namespace with one `Namespace`, so `read`

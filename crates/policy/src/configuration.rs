@@ -12,7 +12,7 @@ use crate::{Finding, Namespace, ObjectRef, Problem, Review, Statement, Words};
 
 impl ConfigMaps for Namespace<'_> {
     fn config_map(&self, name: &str) -> Option<Arc<Value>> {
-        Namespace::config_map(self, name)
+        self.find("ConfigMap", name)
     }
 }
 
@@ -64,7 +64,7 @@ impl Review<'_> {
     /// Returns an error about a value at `place`: a field of the judged object, or an entry of a `ConfigMap`.
     pub fn error_at(&self, place: &Place<'_>, value: Value, words: impl Words) -> Finding {
         let Some(file) = &place.file else {
-            return Finding::error(place.field.path(), Problem::at(&place.field), words);
+            return Finding::error_about(&place.field, words);
         };
 
         let namespace = Some(self.namespace.name()).filter(|name| !name.is_empty());

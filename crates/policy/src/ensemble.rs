@@ -263,7 +263,7 @@ pub fn host(entry: &str) -> &str {
 
 /// Returns whether a file in the `ConfigMap` has one of these lists of members. A `ConfigMap` that cannot be looked up has none.
 fn lists_members(review: &Review<'_>, name: &str, lists: &[Setting]) -> bool {
-    let map = review.namespace.config_map(name);
+    let map = review.namespace.find("ConfigMap", name);
     let files = map.as_ref().and_then(|map| map.get("data")?.as_object());
     let has_list = |text: &str| {
         let keys = lists.iter().filter(|list| matches!(list, Setting::Key(_)));

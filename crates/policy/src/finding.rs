@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use workload::container::Container;
 use workload::edit::Edit;
 use workload::node::shorten;
 use workload::quote::Quote;
@@ -25,6 +26,15 @@ pub enum Level {
 }
 
 impl Level {
+    /// Returns an error if the condition holds, and else a warning.
+    pub fn error_if(condition: bool) -> Self {
+        if condition {
+            Self::Error
+        } else {
+            Self::Warning
+        }
+    }
+
     /// Returns the level's name, as reports write it.
     pub fn as_str(self) -> &'static str {
         match self {
@@ -245,6 +255,23 @@ impl Finding {
             level: Level::Warning,
             ..Self::error(path, problem, violation)
         }
+    }
+
+    /// Returns an error about the value of a field, or about its absence.
+    pub fn error_about(field: &Node<'_>, violation: impl Violation) -> Self {
+        Self::error(field.path(), Problem::at(field), violation)
+    }
+
+    /// Returns a warning about the value of a field, or about its absence.
+    pub fn warning_about(field: &Node<'_>, violation: impl Violation) -> Self {
+        Self::warning(field.path(), Problem::at(field), violation)
+    }
+
+    /// Sets the container as the part of the object that it is about. The administrator can then exempt the container.
+    #[must_use]
+    pub fn about_container(self, container: &Container<'_>) -> Self {
+        self.about(container.name)
+            .in_container(container.name, container.image)
     }
 
     /// Sets the part of the object that it is about.

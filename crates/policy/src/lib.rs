@@ -61,7 +61,7 @@ pub use finding::{Finding, Level, ObjectRef, Problem, Text, Violation};
 pub use quorum::Quorum;
 pub use request::Request;
 pub use response::Response;
-pub use rule::{Declaration, Disruption, Findings, Rule, Rules, Severity, Words};
+pub use rule::{Declaration, Disruption, Findings, Plain, Rule, Rules, Severity, Words};
 pub use settings::{CommonSettings, Setting, SettingsError};
 pub use workload::catalogue::Model;
 pub use workload::kind::Operation;

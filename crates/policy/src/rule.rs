@@ -137,6 +137,63 @@ pub trait Words: Serialize {
     }
 }
 
+/// The texts of a finding that needs no type of its own. See [`Words`] for their form.
+#[derive(Debug, Clone, Copy, Serialize)]
+pub struct Plain<'a> {
+    /// The problem, with the numbers.
+    #[serde(skip)]
+    pub reason: &'a str,
+    /// The failure that it causes; may be empty.
+    #[serde(skip)]
+    pub why: &'a str,
+    /// The change that fixes it; may be empty.
+    #[serde(skip)]
+    pub fix: &'a str,
+}
+
+impl Plain<'_> {
+    /// Returns the same texts, with the numbers and names for the JSON of the finding.
+    pub fn with(self, facts: impl Serialize) -> impl Words {
+        WithFacts { texts: self, facts }
+    }
+}
+
+impl Words for Plain<'_> {
+    fn reason(&self) -> String {
+        self.reason.to_owned()
+    }
+
+    fn why(&self) -> String {
+        self.why.to_owned()
+    }
+
+    fn fix(&self) -> String {
+        self.fix.to_owned()
+    }
+}
+
+#[derive(Serialize)]
+#[serde(transparent)]
+struct WithFacts<'a, F> {
+    #[serde(skip)]
+    texts: Plain<'a>,
+    facts: F,
+}
+
+impl<F: Serialize> Words for WithFacts<'_, F> {
+    fn reason(&self) -> String {
+        self.texts.reason()
+    }
+
+    fn why(&self) -> String {
+        self.texts.why()
+    }
+
+    fn fix(&self) -> String {
+        self.texts.fix()
+    }
+}
+
 /// The rule gives the code.
 impl<W: Words> Violation for W {
     fn text(&self) -> Text {

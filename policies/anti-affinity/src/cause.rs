@@ -183,6 +183,16 @@ impl Cause {
         })
     }
 
+    /// Returns in words how many of all `members` a term or a constraint selects, if it selects only some. The subject is missing.
+    pub(crate) fn selects_some(&self, members: i64) -> Option<String> {
+        match self {
+            Self::SomeMembers { selected } => {
+                Some(format!("selects only {selected} of {members} members"))
+            }
+            _ => None,
+        }
+    }
+
     /// Returns in words why Quorate cannot tell which members a term or a constraint selects, if that is the cause. The subject of the
     /// sentence is missing.
     pub(crate) fn unproven(&self) -> Option<String> {

@@ -1,7 +1,7 @@
 //! The judged `StatefulSet`, as the rules see it.
 
 use policy::quorum::tolerance;
-use policy::{Finding, Level, Problem, Quorum, Words};
+use policy::{Finding, Findings, Level, Plain, Quorum, RuleError, Words};
 use serde::Serialize;
 use serde_json::Value;
 use workload::edit::Edit;
@@ -66,12 +66,8 @@ impl<'a> View<'a> {
 
     /// Returns a finding about the value at `field`. It is an error if the members vote or the preset is strict, else a warning.
     pub(crate) fn error(&self, field: &Node<'_>, words: impl Words) -> Finding {
-        let level = if self.quorum.votes() || self.is_strict {
-            Level::Error
-        } else {
-            Level::Warning
-        };
-        Finding::error(field.path(), Problem::at(field), words)
+        let level = Level::error_if(self.quorum.votes() || self.is_strict);
+        Finding::error_about(field, words)
             .level(level)
             .resting_on(&self.quorum)
     }
@@ -83,6 +79,23 @@ impl<'a> View<'a> {
             .suggest(edits)
     }
 
+    /// Adds a finding for each flaw of the constraints, or of the terms, of which `describe` returns the words after the subject.
+    pub(crate) fn report_selectors(
+        &self,
+        findings: &mut Findings<'_>,
+        of_constraints: bool,
+        describe: impl Fn(&Cause) -> Option<String>,
+    ) -> Result<(), RuleError> {
+        for flaw in self.flaws()? {
+            if flaw.is_constraint == of_constraints
+                && let Some(words) = describe(&flaw.cause)
+            {
+                findings.push(self.shared_node(flaw, format!("{} {words}", flaw.noun())));
+            }
+        }
+        Ok(())
+    }
+
     /// Returns the finding that members may share a node because of `flaw`, with its `reason` in words.
     pub(crate) fn shared_node(&self, flaw: &Flaw<'_>, reason: impl Into<String>) -> Finding {
         let (members, together) = (
@@ -90,13 +103,15 @@ impl<'a> View<'a> {
             self.placement.most_together(None, |_| true),
         );
         let (loss, edits) = (self.loss(together), self.own_term());
-        let fix = self.own_term_advice();
-        let words = SharedNode {
+        let words = Plain {
+            reason: &reason.into(),
+            why: &loss.why("node"),
+            fix: &self.own_term_advice(),
+        };
+        let words = words.with(SharedNode {
             cause: &flaw.cause,
             loss,
-            reason: reason.into(),
-            fix,
-        };
+        });
         let mut finding = self
             .error(&flaw.field, words)
             .about(flaw.subject.as_str())
@@ -109,29 +124,11 @@ impl<'a> View<'a> {
     }
 }
 
-/// The words of all findings about members that may share a node.
+/// The numbers and names of all findings about members that may share a node.
 #[derive(Serialize)]
 struct SharedNode<'f> {
     #[serde(flatten)]
     cause: &'f Cause,
     #[serde(flatten)]
     loss: Loss,
-    #[serde(skip)]
-    reason: String,
-    #[serde(skip)]
-    fix: String,
-}
-
-impl Words for SharedNode<'_> {
-    fn reason(&self) -> String {
-        self.reason.clone()
-    }
-
-    fn why(&self) -> String {
-        self.loss.why("node")
-    }
-
-    fn fix(&self) -> String {
-        self.fix.clone()
-    }
 }

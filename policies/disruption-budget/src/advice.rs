@@ -7,7 +7,7 @@ use serde::Serialize;
 use workload::Path;
 use workload::edit::Edit;
 
-use crate::budget::{MAX_UNAVAILABLE, MIN_AVAILABLE};
+use crate::budget::{Limit, MAX_UNAVAILABLE, MIN_AVAILABLE};
 
 /// The members of an ensemble.
 #[derive(Debug, Clone, Serialize)]
@@ -108,6 +108,32 @@ pub(crate) struct RightLimit {
 }
 
 impl RightLimit {
+    /// The limit that allows one eviction, however many pods there are.
+    pub(crate) const ONE: Self = Self {
+        field: MAX_UNAVAILABLE,
+        pods: 1,
+    };
+
+    /// Returns the limit that keeps all but one of these pods available.
+    pub(crate) fn all_but_one(pods: i64) -> Self {
+        Self {
+            field: MIN_AVAILABLE,
+            pods: pods - 1,
+        }
+    }
+
+    /// Returns the advice to use this limit instead of the `present` one, and its edits.
+    pub(crate) fn replacing(self, present: Limit) -> (Remedy, Vec<Edit>) {
+        let instead_of = present.field().filter(|field| *field != self.field);
+        (
+            Remedy::UseLimit {
+                limit: self,
+                instead_of,
+            },
+            self.edits(),
+        )
+    }
+
     /// Returns the edits that give a budget this limit and no other.
     pub(crate) fn edits(self) -> Vec<Edit> {
         let spec = Path::fields("spec");

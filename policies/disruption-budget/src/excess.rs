@@ -111,11 +111,7 @@ impl<'a> Excess<'a> {
             .view
             .error_in(budget, place, words, edits)
             .about(format!("{}/{first}", budget.name));
-        let level = if self.cause == Cause::EmptiedSets {
-            Level::Warning
-        } else {
-            Level::Error
-        };
+        let level = Level::error_if(self.cause != Cause::EmptiedSets);
         protected.weigh(
             finding.measure(self.evictions - protected.members.tolerated),
             level,

@@ -14,8 +14,8 @@ mod view;
 use policy::cluster::DISRUPTION_BUDGETS;
 use policy::settings::{Action, Kind};
 use policy::{
-    Declaration, Explanations, Finding, Level, Operation, Policy, Review, Rule, RuleError, Rules,
-    Setting, Target, rule,
+    Declaration, Explanations, Finding, Operation, Policy, Review, Rule, RuleError, Rules, Setting,
+    Target, rule,
 };
 use serde::Deserialize;
 
@@ -127,13 +127,6 @@ impl Rules for DisruptionBudget {
             name: review.object.text_at("metadata.name")?,
             budget: budget.transpose()?,
         }))
-    }
-}
-
-fn level(action: Action) -> Level {
-    match action {
-        Action::Deny => Level::Error,
-        Action::Warn => Level::Warning,
     }
 }
 

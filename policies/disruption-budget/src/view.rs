@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use policy::cluster::{DISRUPTION_BUDGETS, STATEFUL_SETS};
+use policy::settings::Action;
 use policy::{Finding, Level, ObjectRef, Problem, Quorum, Review, Words};
 use workload::Path;
 use workload::edit::Edit;
 
 use crate::DisruptionBudget;
 use crate::advice::{Members, Remedy, RightLimit};
-use crate::budget::{Budget, MAX_UNAVAILABLE, MIN_AVAILABLE};
+use crate::budget::Budget;
 use crate::index::{Coverage, Covering, Ensemble, Index, StatefulSet};
 
 /// The judged object with the budgets and workloads around it.
@@ -90,21 +91,14 @@ impl View<'_> {
 
     /// Returns the level of findings about an object that may still be created.
     pub(crate) fn missing(&self) -> Level {
-        if self.review.request.may_miss_budgets {
-            Level::Warning
-        } else {
-            crate::level(self.settings.missing)
-        }
+        let may_miss = self.review.request.may_miss_budgets;
+        Level::error_if(self.settings.missing == Action::Deny && !may_miss)
     }
 
     /// Returns the level of findings about a budget that an UPDATE may make. Such an UPDATE loses nothing, and may be a step from one
     /// sound state to another.
     pub(crate) fn error_if_new(&self) -> Level {
-        if self.review.is_create() {
-            Level::Error
-        } else {
-            Level::Warning
-        }
+        Level::error_if(self.review.is_create())
     }
 
     pub(crate) fn judges(&self, budget: &Budget) -> bool {
@@ -192,14 +186,9 @@ impl Protected<'_> {
 
     /// Returns the finding with the level `level` if the members vote, or with the strict preset. Otherwise, it is a warning.
     pub(crate) fn weigh(&self, finding: Finding, level: Level) -> Finding {
+        let counts = self.members.votes || self.view.review.shared.is_strict();
         self.dependent(finding)
-            .level(
-                if self.members.votes || self.view.review.shared.is_strict() {
-                    level
-                } else {
-                    Level::Warning
-                },
-            )
+            .level(if counts { level } else { Level::Warning })
             .resting_on(self.quorum)
     }
 
@@ -207,12 +196,7 @@ impl Protected<'_> {
     pub(crate) fn remedy(&self, covering: &Covering) -> (Remedy, Vec<Edit>) {
         let (remedy, edits) = if self.ensemble.uncovered == 0 && self.ensemble.budgets.len() == 1 {
             let limit = self.right_limit(covering.coverage.controlled);
-            let instead_of = covering
-                .budget
-                .limit
-                .field()
-                .filter(|field| *field != limit.field);
-            (Remedy::UseLimit { limit, instead_of }, limit.edits())
+            limit.replacing(covering.budget.limit)
         } else {
             self.one_budget(covering)
         };
@@ -261,15 +245,9 @@ impl Protected<'_> {
             .map(|set| i64::from(set.members.replicas == 1))
             .sum();
         if (1..=single).contains(&self.members.tolerated) {
-            RightLimit {
-                field: MIN_AVAILABLE,
-                pods: pods - 1,
-            }
+            RightLimit::all_but_one(pods)
         } else {
-            RightLimit {
-                field: MAX_UNAVAILABLE,
-                pods: 1,
-            }
+            RightLimit::ONE
         }
     }
 }

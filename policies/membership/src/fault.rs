@@ -1,37 +1,10 @@
 //! Reports the settings that the catalogue lists as faults of a system.
 
-use policy::{Findings, Level, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain};
+use serde_json::json;
 use workload::launch::Traces;
 
 use crate::View;
-
-#[derive(Serialize)]
-struct Fault<'a> {
-    container: &'a str,
-    /// The setting or the command.
-    setting: String,
-    #[serde(skip)]
-    seen: String,
-    #[serde(skip)]
-    why: &'static str,
-    #[serde(skip)]
-    fix: &'static str,
-}
-
-impl Words for Fault<'_> {
-    fn reason(&self) -> String {
-        format!("in container \"{}\", {}", self.container, self.seen)
-    }
-
-    fn why(&self) -> String {
-        self.why.to_owned()
-    }
-
-    fn fix(&self) -> String {
-        self.fix.to_owned()
-    }
-}
 
 /// Adds the faults with the code of the rule that the manifests prove.
 pub(crate) fn report(view: &View<'_>, findings: &mut Findings<'_>, level: Level) {
@@ -47,17 +20,15 @@ pub(crate) fn report(view: &View<'_>, findings: &mut Findings<'_>, level: Level)
                 continue;
             };
 
-            let (name, image) = (member.container.name, member.container.image);
-            let value = seen.name.as_str().into();
-            let words = Fault {
-                container: name,
-                setting: seen.name,
-                seen: seen.words,
+            let name = member.container.name;
+            let words = Plain {
+                reason: &format!("in container \"{name}\", {}", seen.words),
                 why: fault.why,
                 fix: fault.fix,
             };
-            let finding = view.review.error_at(&seen.place, value, words);
-            findings.push(finding.about(name).in_container(name, image).level(level));
+            let words = words.with(json!({ "container": name, "setting": seen.name }));
+            let finding = view.review.error_at(&seen.place, seen.name.into(), words);
+            findings.push(finding.about_container(&member.container).level(level));
         }
     }
 }

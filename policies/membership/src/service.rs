@@ -6,7 +6,7 @@ use policy::ensemble::host;
 use policy::{Finding, Level, ObjectRef, Problem, Words};
 use serde_json::Value;
 use workload::container::{Role, containers};
-use workload::selector::Labels;
+use workload::selector::{Answer, Labels, Selector};
 use workload::{FieldError, Node, Path};
 
 use crate::Ensemble;
@@ -75,19 +75,9 @@ impl Ensemble<'_> {
 
     /// Returns the Service of this name, if it can be looked up.
     pub(crate) fn service(&self, name: &str) -> Option<Governing> {
-        // The API server checks names only after mutating policies, and clients put them into a path.
-        if name.is_empty() || !is_name(name) {
-            return None;
-        }
-        let object = self
-            .review
-            .namespace
-            .get("v1", "Service", name)
-            .ok()
-            .flatten()?;
         Some(Governing {
+            object: self.review.namespace.find("Service", name)?,
             name: name.to_owned(),
-            object,
         })
     }
 
@@ -117,16 +107,9 @@ impl Ensemble<'_> {
 impl Governing {
     /// Returns whether it selects pods with these labels.
     fn selects(&self, labels: &Labels) -> bool {
-        let selector = self
-            .object
-            .pointer("/spec/selector")
-            .and_then(Value::as_object);
-        let has = |(key, value): (&String, &Value)| {
-            value
-                .as_str()
-                .is_some_and(|value| labels.value(key) == Some(value))
-        };
-        selector.is_some_and(|selector| !selector.is_empty() && selector.iter().all(has))
+        let selector = Node::root(&self.object).dig("spec.selector");
+        let selector = selector.and_then(|selector| Selector::read_map(&selector));
+        selector.is_ok_and(|selector| selector.matches(labels) == Answer::Yes)
     }
 
     /// Returns a label that it selects with another value than the pods have: the key, its value and theirs.
@@ -181,11 +164,6 @@ impl Governing {
             .at(Some(object))
             .resting_on(&ensemble.quorum)
     }
-}
-
-fn is_name(name: &str) -> bool {
-    name.bytes()
-        .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.'))
 }
 
 /// Returns whether a text has the name of a pod of the Service, such as `zk-0.zk`, `$(POD).zk` or `${HOSTNAME}.zk.default`.

@@ -6,13 +6,13 @@
 
 use std::iter;
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, Plain, Problem, RuleError, Words};
 use serde_json::Value;
 use workload::FieldError;
 use workload::edit::Edit;
 
 use crate::pod::Context;
-use crate::words::{In, Plain};
+use crate::words::In;
 use crate::{Profile, View};
 
 /// The securityContexts that a control looks at.
@@ -130,7 +130,7 @@ impl Context<'_> {
         &self,
         field: &'static str,
         wrong: bool,
-        words: Plain,
+        words: Plain<'_>,
     ) -> Result<Vec<Finding>, FieldError> {
         let field = self.node.dig(field)?;
         Ok(if field.boolean()? == Some(wrong) {
@@ -146,7 +146,7 @@ impl Context<'_> {
         &self,
         field: &'static str,
         allowed: &[&str],
-        words: Plain,
+        words: Plain<'_>,
     ) -> Result<Vec<Finding>, FieldError> {
         let parent = field
             .split_once('.')

@@ -86,8 +86,6 @@ impl Rules for NonRoot {
 
 #[cfg(test)]
 mod tests {
-    use policy::Configured;
-    use policy::request::{Kind, Request};
     use serde_json::{Value, json};
 
     use super::NonRoot;
@@ -97,25 +95,9 @@ mod tests {
         let container = json!({ "name": "zk", "image": "zookeeper", "securityContext": container });
         let spec = json!({ "securityContext": pod, "containers": [container] });
         let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "zk" }, "spec": spec });
-        let request = Request::create(
-            Kind {
-                group: "",
-                version: "v1",
-                kind: "Pod",
-            },
-            Some("a"),
-            "",
-            &pod,
-        );
-        let world = corpus::World::of("non-root", []).unwrap();
-        let response = Configured::<NonRoot>::new(&json!({}))
-            .unwrap()
-            .evaluate(&request, &*world.namespace("a"));
-        assert!(!response.findings.is_empty());
-        let findings = response
-            .findings
-            .iter()
-            .filter(|finding| !finding.is_practice);
+        let findings = corpus::findings::<NonRoot>(&pod);
+        assert!(!findings.is_empty());
+        let findings = findings.iter().filter(|finding| !finding.is_practice);
         findings
             .map(|finding| format!("{} {}", finding.code, finding.path))
             .collect()

@@ -1,6 +1,6 @@
 //! The securityContexts of a pod and its containers.
 
-use policy::{Finding, Problem, Review, Words};
+use policy::{Finding, Review, Words};
 use workload::container::{Container, Role, containers};
 use workload::{FieldError, Node};
 
@@ -80,11 +80,9 @@ impl<'a> Context<'a> {
             is_ephemeral: self.is_ephemeral(),
             words,
         };
-        let finding = Finding::error(field.path(), Problem::at(field), words).practice();
+        let finding = Finding::error_about(field, words).practice();
         match &self.container {
-            Some(container) => finding
-                .about(container.name)
-                .in_container(container.name, container.image),
+            Some(container) => finding.about_container(container),
             None => finding,
         }
     }

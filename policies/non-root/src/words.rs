@@ -1,6 +1,6 @@
 //! Words that several findings share.
 
-use policy::Words;
+use policy::{Plain, Words};
 use serde::Serialize;
 
 /// The most containers that a message names.
@@ -47,31 +47,6 @@ impl<W: Words> Words for In<'_, W> {
     }
 }
 
-/// Words without numbers and names.
-#[derive(Clone, Copy, Serialize)]
-pub(crate) struct Plain {
-    #[serde(skip)]
-    pub(crate) reason: &'static str,
-    #[serde(skip)]
-    pub(crate) why: &'static str,
-    #[serde(skip)]
-    pub(crate) fix: &'static str,
-}
-
-impl Words for Plain {
-    fn reason(&self) -> String {
-        self.reason.to_owned()
-    }
-
-    fn why(&self) -> String {
-        self.why.to_owned()
-    }
-
-    fn fix(&self) -> String {
-        self.fix.to_owned()
-    }
-}
-
 /// Returns the reason why `mutate: true` has not made the fix.
 pub(crate) fn lacks_setting(setting: &str) -> String {
     format!("the policy cannot do it for you, because its setting {setting} is not set")
@@ -85,7 +60,7 @@ pub(crate) const SELINUX: &str =
 pub(crate) const SECCOMP: &str =
     "a process that can make every system call can use more bugs of the kernel to break out";
 pub(crate) const CAPABILITIES: &str = "each capability allows a part of what root can do";
-pub(crate) const APPARMOR: Plain = Plain {
+pub(crate) const APPARMOR: Plain<'_> = Plain {
     reason: "must have an AppArmor profile",
     why: "without a profile, AppArmor does not limit the files and capabilities that a process can use",
     fix: "set appArmorProfile.type to RuntimeDefault, and remove the AppArmor annotation if there is one",

@@ -78,8 +78,6 @@ pub mod codes {
 
 #[cfg(test)]
 mod tests {
-    use policy::Configured;
-    use policy::request::{Kind, Request};
     use serde_json::{Value, json};
 
     #[test]
@@ -87,19 +85,7 @@ mod tests {
         let container = json!({ "name": "db", "image": "x", "livenessProbe": { "tcpSocket": { "port": "sql" } } });
         let spec = json!({ "containers": [container] });
         let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "db" }, "spec": spec });
-        let request = Request::create(
-            Kind {
-                group: "",
-                version: "v1",
-                kind: "Pod",
-            },
-            Some("a"),
-            "",
-            &pod,
-        );
-        let world = corpus::World::of("probes", []).unwrap();
-        let policy = Configured::<super::Probes>::new(&json!({})).unwrap();
-        let findings = policy.evaluate(&request, &*world.namespace("a")).findings;
+        let findings = corpus::findings::<super::Probes>(&pod);
         let found: Vec<_> = findings
             .iter()
             .map(|finding| (finding.code, finding.is_practice))
@@ -119,15 +105,7 @@ mod tests {
             spec[field] = value.clone();
         }
         let set = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": { "name": "etcd" }, "spec": spec });
-        let kind = Kind {
-            group: "apps",
-            version: "v1",
-            kind: "StatefulSet",
-        };
-        let request = Request::create(kind, Some("a"), "", &set);
-        let world = corpus::World::of("probes", []).unwrap();
-        let policy = Configured::<super::Probes>::new(&json!({})).unwrap();
-        let findings = policy.evaluate(&request, &*world.namespace("a")).findings;
+        let findings = corpus::findings::<super::Probes>(&set);
         findings
             .iter()
             .find(|finding| finding.code == "missing-readiness")

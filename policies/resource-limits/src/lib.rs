@@ -143,8 +143,6 @@ pub mod codes {
 
 #[cfg(test)]
 mod tests {
-    use policy::Configured;
-    use policy::request::{Kind, Request};
     use serde_json::json;
 
     #[test]
@@ -159,22 +157,8 @@ mod tests {
             container("exporter", "registry.example/exporter"),
         ];
         let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "zk" }, "spec": { "containers": containers } });
-        let request = Request::create(
-            Kind {
-                group: "",
-                version: "v1",
-                kind: "Pod",
-            },
-            Some("a"),
-            "",
-            &pod,
-        );
-        let world = corpus::World::of("resource-limits", []).unwrap();
-        let response = Configured::<super::ResourceLimits>::new(&json!({}))
-            .unwrap()
-            .evaluate(&request, &*world.namespace("a"));
-        let found: Vec<_> = response
-            .findings
+        let findings = corpus::findings::<super::ResourceLimits>(&pod);
+        let found: Vec<_> = findings
             .iter()
             .map(|it| (it.code, it.subject.as_str(), it.is_practice))
             .collect();

@@ -1,7 +1,7 @@
 //! The resources of a pod and its containers, as the rules see them.
 
 use policy::{Finding, Findings, Review, RuleError, Words};
-use workload::container::Role;
+use workload::container::{Container, Role};
 use workload::quantity::Quantity;
 use workload::{FieldError, Node};
 
@@ -46,6 +46,23 @@ impl<'a> View<'a> {
         self.containers
             .iter()
             .try_for_each(|amounts| findings.add(found(amounts)))
+    }
+
+    /// Adds what `check` finds about each container with a memory limit: its own, or a lower one of the pod as a whole.
+    pub(crate) fn each_memory_limit(
+        &self,
+        findings: &mut Findings<'_>,
+        check: impl Fn(&Container<'a>, &Quantity) -> Result<Option<Finding>, FieldError>,
+    ) -> Result<(), RuleError> {
+        let pod = self.pod(Resource::Memory).ok();
+        let pod_limit = pod.as_ref().and_then(|pod| pod.positive(List::Limits));
+        self.each(findings, |amounts| {
+            let limits = amounts.positive(List::Limits).into_iter().chain(pod_limit);
+            match (amounts.resource, &amounts.container, limits.min()) {
+                (Resource::Memory, Some(container), Some(limit)) => check(container, limit),
+                _ => Ok(None),
+            }
+        })
     }
 
     /// Returns the amounts of the pod as a whole.

@@ -1,7 +1,7 @@
 //! The rule keeps only members of the same revision apart.
 
-use policy::{Finding, Findings, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, RuleError};
+use serde_json::json;
 use workload::FieldError;
 
 use crate::domain::{NODE, shared_during_update};
@@ -10,31 +10,6 @@ use crate::term::Term;
 use crate::view::View;
 use crate::words::shorten;
 use crate::zones::ZoneFlaw;
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct PerRevisionKey {
-    topology_key: String,
-    #[serde(skip)]
-    fix: String,
-}
-
-impl Words for PerRevisionKey {
-    fn reason(&self) -> String {
-        "matchLabelKeys selects only members of the same revision".to_owned()
-    }
-
-    fn why(&self) -> String {
-        format!(
-            "during an update, {}",
-            shared_during_update(&self.topology_key)
-        )
-    }
-
-    fn fix(&self) -> String {
-        self.fix.clone()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     findings.add(on_nodes(view))?;
@@ -62,10 +37,13 @@ fn finding<'a>(
     topology_key: &str,
 ) -> Result<Finding, FieldError> {
     let edits = view.select_members(term, false);
-    let words = PerRevisionKey {
-        topology_key: shorten(topology_key),
-        fix: instructions(&edits),
+    let topology_key = shorten(topology_key);
+    let words = Plain {
+        reason: "matchLabelKeys selects only members of the same revision",
+        why: &format!("during an update, {}", shared_during_update(&topology_key)),
+        fix: &instructions(&edits),
     };
+    let words = words.with(json!({ "topologyKey": topology_key }));
     Ok(view
         .warning(&term.node.get("matchLabelKeys")?, words, edits)
         .about(term.subject()))

@@ -9,7 +9,7 @@ use workload::{FieldError, Node};
 
 use crate::advice::{Remedy, RightLimit, count};
 use crate::autoscaler::{is_left_to_autoscaler, least_replicas, scaled};
-use crate::budget::{Budget, Limit, MAX_UNAVAILABLE, MIN_AVAILABLE};
+use crate::budget::{Budget, Limit};
 use crate::index::{Coverage, Covering, OtherPods, names_of_workload};
 use crate::view::{Protected, View};
 
@@ -230,12 +230,7 @@ fn of_ensemble(protected: &Protected<'_>, covering: &Covering) -> Finding {
 fn without_scale(protected: &Protected<'_>, covering: &Covering, owner: String) -> Finding {
     let (view, budget, pods) = (protected.view, &covering.budget, covering.coverage.pods);
     let (remedy, edits) = if pods > 1 {
-        let limit = RightLimit {
-            field: MIN_AVAILABLE,
-            pods: pods - 1,
-        };
-        let instead_of = budget.limit.field().filter(|field| *field != limit.field);
-        (Remedy::UseLimit { limit, instead_of }, limit.edits())
+        RightLimit::all_but_one(pods).replacing(budget.limit)
     } else {
         (Remedy::Delete, Vec::new())
     };
@@ -304,28 +299,13 @@ fn words(limit: Limit, coverage: &Coverage, remedy: Remedy) -> BlocksDrains {
 
 /// Returns the change that lets the budget of other workloads allow an eviction, and its edits.
 fn remedy(limit: Limit, coverage: &Coverage) -> (Remedy, Vec<Edit>) {
-    let right = if coverage.unscalable().is_some() || coverage.uncontrolled.is_some() {
-        (coverage.pods > 1).then_some(RightLimit {
-            field: MIN_AVAILABLE,
-            pods: coverage.pods - 1,
-        })
+    if coverage.unscalable().is_none() && coverage.uncontrolled.is_none() {
+        RightLimit::ONE.replacing(limit)
+    } else if coverage.pods > 1 {
+        RightLimit::all_but_one(coverage.pods).replacing(limit)
     } else {
-        Some(RightLimit {
-            field: MAX_UNAVAILABLE,
-            pods: 1,
-        })
-    };
-    let Some(right) = right else {
-        return (Remedy::Delete, Vec::new());
-    };
-    let instead_of = limit.field().filter(|field| *field != right.field);
-    (
-        Remedy::UseLimit {
-            limit: right,
-            instead_of,
-        },
-        right.edits(),
-    )
+        (Remedy::Delete, Vec::new())
+    }
 }
 
 /// Returns what the status of the budget says, if it allows no eviction although all pods are healthy. `kubectl get -o yaml` shows it.

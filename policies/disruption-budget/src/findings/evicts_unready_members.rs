@@ -1,29 +1,16 @@
 //! The budget does not protect members that are not ready.
 
-use policy::{Findings, Level, Problem, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, Problem, RuleError};
 use workload::Path;
 use workload::edit::Edit;
 
 use crate::view::View;
 
-#[derive(Serialize)]
-struct EvictsUnready;
-
-impl Words for EvictsUnready {
-    fn reason(&self) -> String {
-        "drains can evict members that are not ready, even if the PodDisruptionBudget allows no eviction"
-            .to_owned()
-    }
-
-    fn why(&self) -> String {
-        "a member that still copies data from the others is not ready, and an eviction makes it start again".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        "set spec.unhealthyPodEvictionPolicy to IfHealthyBudget".to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "drains can evict members that are not ready, even if the PodDisruptionBudget allows no eviction",
+    why: "a member that still copies data from the others is not ready, and an eviction makes it start again",
+    fix: "set spec.unhealthyPodEvictionPolicy to IfHealthyBudget",
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let path = Path::fields("spec.unhealthyPodEvictionPolicy");
@@ -39,7 +26,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         {
             let edits = vec![Edit::set(path, "IfHealthyBudget")];
             findings.push(
-                view.error_in(&covering.budget, &place, EvictsUnready, edits)
+                view.error_in(&covering.budget, &place, WORDS, edits)
                     .level(Level::Warning),
             );
         }

@@ -2,7 +2,7 @@
 
 use policy::scope::is_being_deleted;
 use policy::settings::Action;
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, Level, Problem, RuleError, Words};
 use serde::Serialize;
 use workload::Path;
 use workload::selector::Selector;
@@ -88,6 +88,6 @@ fn lost_budget(protected: &Protected<'_>, budget: &str) -> Option<Finding> {
     );
     Some(protected.weigh(
         finding.about(set).measure(uncovered),
-        crate::level(view.settings.on_delete),
+        Level::error_if(view.settings.on_delete == Action::Deny),
     ))
 }

@@ -1,6 +1,6 @@
 //! A budget that allows no eviction, because the readiness probe passes only on the primary.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::Asks;
 use workload::container::{Role, containers};
@@ -73,9 +73,8 @@ fn judge(protected: &Protected<'_>) -> Result<Option<Finding>, FieldError> {
                 container: container.name,
                 budget: &covering.budget.name,
             };
-            let finding =
-                Finding::error(field.path(), Problem::at(&field), words).about(container.name);
-            return Ok(Some(finding.in_container(container.name, container.image)));
+            let finding = Finding::error_about(&field, words);
+            return Ok(Some(finding.about_container(&container)));
         }
     }
     Ok(None)

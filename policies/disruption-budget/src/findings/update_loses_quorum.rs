@@ -1,6 +1,6 @@
 //! An update stops more members at once than the ensemble tolerates.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::edit::Edit;
@@ -70,8 +70,7 @@ fn fast_update(protected: &Protected<'_>) -> Result<Option<Finding>, FieldError>
         ensemble: protected.members.clone(),
         recreates: update.recreates(),
     };
-    let mut finding =
-        Finding::error(node.path(), Problem::at(&node), words).measure(stopped - tolerated);
+    let mut finding = Finding::error_about(&node, words).measure(stopped - tolerated);
     if update.recreates() {
         finding = finding.accepted_by("61532e83");
     }

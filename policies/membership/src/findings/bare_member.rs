@@ -2,7 +2,7 @@
 
 use policy::cluster::STATEFUL_SETS;
 use policy::scope::is_applied;
-use policy::{Finding, Findings, Level, Problem, RuleError, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::controller::Controller;
@@ -49,19 +49,9 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     {
         let has_others = member.launch.names_others();
         let kind = view.review.object.get("kind")?;
-        let finding = Finding::error(
-            kind.path(),
-            Problem::at(&kind),
-            BareMember {
-                system: member.system.name,
-                has_others,
-            },
-        );
-        let level = if has_others {
-            Level::Error
-        } else {
-            Level::Warning
-        };
+        let system = member.system.name;
+        let finding = Finding::error_about(&kind, BareMember { system, has_others });
+        let level = Level::error_if(has_others);
         findings.push(
             finding
                 .level(level)

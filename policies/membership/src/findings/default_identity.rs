@@ -69,11 +69,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         };
         let finding =
             Finding::warning(container.node.path().field("env"), Problem::Required, words);
-        findings.push(
-            finding
-                .about(container.name)
-                .in_container(container.name, container.image),
-        );
+        findings.push(finding.about_container(container));
     }
     Ok(())
 }

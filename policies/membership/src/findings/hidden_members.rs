@@ -59,11 +59,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         set: ensemble.set.name.clone(),
         is_certain,
     };
-    let level = if is_certain {
-        Level::Error
-    } else {
-        Level::Warning
-    };
+    let level = Level::error_if(is_certain);
     findings.push(service.finding(ensemble, level, "spec.publishNotReadyAddresses", words));
     Ok(())
 }

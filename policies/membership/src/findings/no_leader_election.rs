@@ -87,12 +87,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
             .review
             .error_at(&off.place, false.into(), words)
             .suggest(edits);
-        findings.push(
-            finding
-                .general()
-                .about(container.name)
-                .in_container(container.name, container.image),
-        );
+        findings.push(finding.general().about_container(&container));
     }
     Ok(())
 }

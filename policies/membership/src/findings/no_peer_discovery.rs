@@ -1,39 +1,11 @@
 //! Nothing tells the members how to find each other.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, Problem, RuleError};
+use serde_json::json;
 use workload::catalogue::topic;
 use workload::launch::Answer;
 
 use crate::View;
-
-#[derive(Serialize)]
-struct NoPeerDiscovery<'a> {
-    container: &'a str,
-    members: i64,
-    #[serde(skip)]
-    fix: &'static str,
-}
-
-impl Words for NoPeerDiscovery<'_> {
-    fn reason(&self) -> String {
-        let Self {
-            container, members, ..
-        } = self;
-        format!(
-            "container \"{container}\" has no peer discovery, so its {members} pods do not form a cluster"
-        )
-    }
-
-    fn why(&self) -> String {
-        "unless you join them by hand, each pod is a broker of its own, and no queue has a copy"
-            .to_owned()
-    }
-
-    fn fix(&self) -> String {
-        self.fix.to_owned()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let Some(ensemble) = &view.ensemble else {
@@ -54,17 +26,17 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         }
 
         let container = &member.container;
-        let words = NoPeerDiscovery {
-            container: container.name,
-            members: ensemble.set.replicas,
+        let (name, members) = (container.name, ensemble.set.replicas);
+        let words = Plain {
+            reason: &format!(
+                "container \"{name}\" has no peer discovery, so its {members} pods do not form a cluster"
+            ),
+            why: "unless you join them by hand, each pod is a broker of its own, and no queue has a copy",
             fix: setting.fix,
         };
+        let words = words.with(json!({ "container": name, "members": members }));
         let finding = Finding::warning(container.node.path(), Problem::Required, words);
-        findings.push(
-            finding
-                .about(container.name)
-                .in_container(container.name, container.image),
-        );
+        findings.push(finding.about_container(container));
     }
     Ok(())
 }

@@ -1,34 +1,10 @@
 //! The settings of a system let no member be missing.
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
+use serde_json::json;
 use workload::launch::Traces;
 
 use crate::{View, spare};
-
-#[derive(Serialize)]
-struct NoSpareMember<'a> {
-    container: &'a str,
-    setting: &'static str,
-    #[serde(skip)]
-    reason: String,
-    #[serde(skip)]
-    fix: &'static str,
-}
-
-impl Words for NoSpareMember<'_> {
-    fn reason(&self) -> String {
-        format!("in container \"{}\", {}", self.container, self.reason)
-    }
-
-    fn why(&self) -> String {
-        "each drain, update or failed node stops this until the member is back".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        self.fix.to_owned()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let review = view.review;
@@ -54,16 +30,15 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         };
         let Some(found) = limit.found else { continue };
 
-        let (name, image) = (launch.container().name, launch.container().image);
-        let words = NoSpareMember {
-            container: name,
-            setting: found.name.name(),
-            reason: limit.reason,
+        let container = launch.container();
+        let words = Plain {
+            reason: &format!("in container \"{}\", {}", container.name, limit.reason),
+            why: "each drain, update or failed node stops this until the member is back",
             fix: limit.fix,
         };
-        let finding = review.error_at(&found.place, found.value.into(), words);
-        let finding = finding.about(name).in_container(name, image);
-        findings.push(finding.level(Level::Warning));
+        let facts = json!({ "container": container.name, "setting": found.name.name() });
+        let finding = review.error_at(&found.place, found.value.into(), words.with(facts));
+        findings.push(finding.about_container(container).level(Level::Warning));
     }
     Ok(())
 }

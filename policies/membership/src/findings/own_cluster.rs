@@ -87,11 +87,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                 value: Quote::addresses(&setting.value).into(),
                 members: ensemble.set.replicas,
             };
-            let level = if is_minority(&setting.value, ensemble.set.replicas) {
-                Level::Warning
-            } else {
-                Level::Error
-            };
+            let level = Level::error_if(!is_minority(&setting.value, ensemble.set.replicas));
             findings.push(member.finding(&setting, view.review, words).level(level));
         }
     }

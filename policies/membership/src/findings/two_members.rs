@@ -1,7 +1,7 @@
 //! A control plane has two members, which need each other.
 
 use policy::ensemble::ensemble_subject;
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::View;
@@ -40,13 +40,8 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     };
     if view.review.pods_of_component()? == 2 && view.review.nodes_of_static_pod()? == 2 {
         let kind = view.review.object.get("kind")?;
-        let finding = Finding::error(
-            kind.path(),
-            Problem::at(&kind),
-            TwoMembers {
-                system: member.system.name,
-            },
-        );
+        let system = member.system.name;
+        let finding = Finding::error_about(&kind, TwoMembers { system });
         findings.push(
             finding
                 .about(ensemble_subject("of the control plane"))

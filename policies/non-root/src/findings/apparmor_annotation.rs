@@ -1,11 +1,11 @@
 //! An annotation switches AppArmor off. It was used before there was a field.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 use workload::edit::Edit;
 use workload::{FieldError, Node};
 
 use crate::findings::apparmor::unconfined;
-use crate::words::Plain;
+use crate::words::APPARMOR;
 use crate::{Profile, View};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {

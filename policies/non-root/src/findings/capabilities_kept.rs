@@ -1,15 +1,15 @@
 //! The container does not drop all capabilities.
 
-use policy::{Finding, Findings, RuleError};
+use policy::{Finding, Findings, Plain, RuleError};
 use workload::FieldError;
 use workload::edit::Edit;
 
 use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
-use crate::words::{CAPABILITIES, Plain};
+use crate::words::CAPABILITIES;
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must drop all capabilities",
     why: CAPABILITIES,
     fix: "add ALL to capabilities.drop",

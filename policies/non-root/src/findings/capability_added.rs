@@ -1,7 +1,7 @@
 //! The container adds a capability other than `NET_BIND_SERVICE`.
 
-use policy::{Finding, Findings, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, RuleError};
+use serde_json::json;
 use workload::FieldError;
 
 use crate::View;
@@ -9,24 +9,11 @@ use crate::controls::Scope;
 use crate::pod::Context;
 use crate::words::{CAPABILITIES, REMOVE_OR_EXEMPT};
 
-#[derive(Serialize)]
-struct CapabilityAdded<'a> {
-    capability: &'a str,
-}
-
-impl Words for CapabilityAdded<'_> {
-    fn reason(&self) -> String {
-        "must not add a capability other than NET_BIND_SERVICE".to_owned()
-    }
-
-    fn why(&self) -> String {
-        CAPABILITIES.to_owned()
-    }
-
-    fn fix(&self) -> String {
-        REMOVE_OR_EXEMPT.to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "must not add a capability other than NET_BIND_SERVICE",
+    why: CAPABILITIES,
+    fix: REMOVE_OR_EXEMPT,
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::LinuxContainers, findings, capabilities_added)
@@ -39,11 +26,8 @@ fn capabilities_added(context: &Context<'_>) -> Result<Vec<Finding>, FieldError>
         if capability != "NET_BIND_SERVICE" {
             // Each has its own subject, so that an UPDATE cannot replace one by another.
             let subject = format!("{}/{capability}", context.name());
-            findings.push(
-                context
-                    .finding(&item, CapabilityAdded { capability })
-                    .about(subject),
-            );
+            let words = WORDS.with(json!({ "capability": capability }));
+            findings.push(context.finding(&item, words).about(subject));
         }
     }
     Ok(findings)

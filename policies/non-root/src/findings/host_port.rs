@@ -1,6 +1,6 @@
 //! Pods use ports of their nodes, so two of them never share a node.
 
-use policy::{Finding, Findings, Level, Problem, RuleError, Words};
+use policy::{Finding, Findings, Level, RuleError, Words};
 use serde::Serialize;
 use workload::container::{Container, containers};
 use workload::int_or_percent::{IntOrPercent, Rounding};
@@ -83,7 +83,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                 port: Some(number),
                 starts_first,
             };
-            let finding = Finding::error(port.path(), Problem::at(&port), words);
+            let finding = Finding::error_about(&port, words);
             finding.in_container(container.name, container.image)
         }
         port if host_network => {
@@ -92,7 +92,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                 port: port.map(|(_, _, number)| number),
                 starts_first,
             };
-            Finding::error(network.path(), Problem::at(&network), words)
+            Finding::error_about(&network, words)
         }
         _ => return Ok(()),
     };

@@ -1,15 +1,15 @@
 //! Neither the pod nor the container has a seccomp profile.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 use serde_json::json;
 
 use crate::pod::Context;
-use crate::words::{Plain, SECCOMP};
+use crate::words::SECCOMP;
 use crate::{Profile, View};
 
 const FIELD: &str = "seccompProfile";
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must have a seccomp profile",
     why: SECCOMP,
     fix: "set seccompProfile: {type: RuntimeDefault}",

@@ -1,15 +1,14 @@
 //! `allowPrivilegeEscalation` is not `false`.
 
-use policy::{Finding, Findings, RuleError};
+use policy::{Finding, Findings, Plain, RuleError};
 use workload::FieldError;
 use workload::edit::Edit;
 
 use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
-use crate::words::Plain;
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must not allow privilege escalation",
     why: "a program such as sudo can then make a process root",
     fix: "set allowPrivilegeEscalation: false, and remove privileged and CAP_SYS_ADMIN if they are set",

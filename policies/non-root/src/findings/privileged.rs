@@ -1,12 +1,12 @@
 //! The container is privileged.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::{NODE, Plain, REMOVE_OR_EXEMPT};
+use crate::words::{NODE, REMOVE_OR_EXEMPT};
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must not be privileged",
     why: NODE,
     fix: REMOVE_OR_EXEMPT,

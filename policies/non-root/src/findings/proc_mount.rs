@@ -1,12 +1,11 @@
 //! The container sees files in `/proc` that Kubernetes masks.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::Plain;
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must not unmask /proc",
     why: "the masked files expose the node's kernel",
     fix: "remove procMount",

@@ -1,12 +1,12 @@
 //! `runAsNonRoot` is `false`.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::{CHOOSE_USER, Plain, ROOT};
+use crate::words::{CHOOSE_USER, ROOT};
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must not set runAsNonRoot to false, which allows root",
     why: ROOT,
     fix: CHOOSE_USER,

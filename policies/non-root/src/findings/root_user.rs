@@ -1,6 +1,6 @@
 //! The user is root.
 
-use policy::{Finding, Findings, RuleError};
+use policy::{Finding, Findings, Plain, RuleError};
 use serde_json::Value;
 use workload::FieldError;
 use workload::container::Role;
@@ -9,7 +9,7 @@ use workload::edit::Edit;
 use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
-use crate::words::{Plain, ROOT};
+use crate::words::ROOT;
 
 const NEVER_STARTS: &str = "Kubernetes does not start it, because runAsNonRoot is true";
 

@@ -1,12 +1,12 @@
 //! The seccomp profile is `Unconfined`.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::{Plain, SECCOMP};
+use crate::words::SECCOMP;
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must have a seccomp profile",
     why: SECCOMP,
     fix: "set seccompProfile.type to RuntimeDefault",

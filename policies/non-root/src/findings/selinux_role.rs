@@ -1,12 +1,12 @@
 //! The container sets an SELinux role.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::{Plain, SELINUX};
+use crate::words::SELINUX;
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must not set an SELinux role",
     why: SELINUX,
     fix: "remove the role from seLinuxOptions",

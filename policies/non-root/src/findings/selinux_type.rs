@@ -1,10 +1,10 @@
 //! The container has an SELinux type that is not for containers.
 
-use policy::{Findings, RuleError};
+use policy::{Findings, Plain, RuleError};
 
 use crate::View;
 use crate::controls::Scope;
-use crate::words::{Plain, SELINUX};
+use crate::words::SELINUX;
 
 const TYPES: [&str; 5] = [
     "",
@@ -14,7 +14,7 @@ const TYPES: [&str; 5] = [
     "container_engine_t",
 ];
 
-const WORDS: Plain = Plain {
+const WORDS: Plain<'_> = Plain {
     reason: "must have an SELinux type for containers",
     why: SELINUX,
     fix: "remove the type from seLinuxOptions",

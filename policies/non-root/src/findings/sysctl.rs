@@ -1,7 +1,7 @@
 //! The pod sets a sysctl that is not known to be safe.
 
-use policy::{Finding, Findings, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, RuleError};
+use serde_json::json;
 use workload::FieldError;
 use workload::edit::Edit;
 use workload::sysctl::SAFE;
@@ -10,24 +10,11 @@ use crate::View;
 use crate::controls::Scope;
 use crate::pod::Context;
 
-#[derive(Serialize)]
-struct Sysctl<'a> {
-    sysctl: &'a str,
-}
-
-impl Words for Sysctl<'_> {
-    fn reason(&self) -> String {
-        "must not set an unsafe sysctl".to_owned()
-    }
-
-    fn why(&self) -> String {
-        "such a setting can harm other pods and the node".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        "remove the sysctl".to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "must not set an unsafe sysctl",
+    why: "such a setting can harm other pods and the node",
+    fix: "remove the sysctl",
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.restricted(Scope::Pods, findings, unsafe_sysctls)
@@ -38,9 +25,8 @@ fn unsafe_sysctls(pod: &Context<'_>) -> Result<Vec<Finding>, FieldError> {
     for sysctl in pod.node.items_at("sysctls")? {
         let name = sysctl.text_at("name")?;
         if !SAFE.contains(&name) {
-            let finding = pod
-                .finding(&sysctl.get("name")?, Sysctl { sysctl: name })
-                .about(name);
+            let words = WORDS.with(json!({ "sysctl": name }));
+            let finding = pod.finding(&sysctl.get("name")?, words).about(name);
             findings.push(finding.suggest(vec![Edit::remove(sysctl.path())]));
         }
     }

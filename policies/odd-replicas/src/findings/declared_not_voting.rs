@@ -1,7 +1,7 @@
 //! The StatefulSet says that its members do not vote, but the catalogue knows that they do.
 
 use policy::quorum::QUORUM;
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::view::{Judged, View};
@@ -31,12 +31,8 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
             .object
             .dig("metadata.annotations")?
             .entry(QUORUM)?;
-        let place = declaration.path();
-        findings.push(Finding::warning(
-            place,
-            Problem::at(&declaration),
-            DeclaredNotVoting { system },
-        ));
+        let words = DeclaredNotVoting { system };
+        findings.push(Finding::warning_about(&declaration, words));
     }
     Ok(())
 }

@@ -83,11 +83,7 @@ fn of_set(review: &Review<'_>, members: i64) -> Result<Option<Finding>, FieldErr
             right,
             members,
         };
-        let level = if size < right {
-            Level::Error
-        } else {
-            Level::Warning
-        };
+        let level = Level::error_if(size < right);
         let finding = review
             .error_at(&found.place, size.into(), words)
             .level(level);

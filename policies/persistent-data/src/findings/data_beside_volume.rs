@@ -1,6 +1,8 @@
 //! A member has a volume, but its image writes data to another directory.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use std::collections::BTreeSet;
+
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::FieldError;
 use workload::catalogue::topic;
@@ -43,20 +45,30 @@ impl Words for DataBesideVolume<'_> {
 }
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
+    // Other findings are about data that is in no lasting volume at all.
+    let lost = view
+        .data()
+        .unwrap_or_default()
+        .iter()
+        .filter(|data| data.place.is_temporary());
+    let reported: BTreeSet<&str> = lost.map(|data| data.container.name).collect();
     for server in view.servers()? {
-        if server.launch.container().role == Role::Regular {
-            let finding = judge(view, server).transpose();
-            findings.add(
-                finding
-                    .or_else(|| outside(view, server).transpose())
-                    .transpose(),
-            )?;
+        let container = server.launch.container();
+        if container.role == Role::Regular {
+            findings.add(match second_directory(view, server) {
+                Ok(None) if !reported.contains(container.name) => outside(view, server),
+                found => found,
+            })?;
         }
     }
     Ok(())
 }
 
-fn judge<'a>(view: &View<'a>, server: &Server<'a>) -> Result<Option<Finding>, FieldError> {
+/// Returns that the image keeps a second directory, such as that of a log, outside of all volumes.
+fn second_directory<'a>(
+    view: &View<'a>,
+    server: &Server<'a>,
+) -> Result<Option<Finding>, FieldError> {
     let Server { system, launch } = server;
     let Some(setting) = system.setting(topic::SECOND_DIRECTORY) else {
         return Ok(None);
@@ -89,12 +101,8 @@ fn judge<'a>(view: &View<'a>, server: &Server<'a>) -> Result<Option<Finding>, Fi
         directory,
         fix: setting.fix_with("volume", volume),
     };
-    let finding = Finding::warning(mounts.path(), Problem::at(&mounts), words);
-    Ok(Some(
-        finding
-            .about(container.name)
-            .in_container(container.name, container.image),
-    ))
+    let finding = Finding::warning_about(&mounts, words);
+    Ok(Some(finding.about_container(container)))
 }
 
 /// Returns that a directory which the manifests prove is outside the claim, or hidden by a `VOLUME` of the image.
@@ -102,15 +110,11 @@ fn outside<'a>(view: &View<'a>, server: &Server<'a>) -> Result<Option<Finding>, 
     let Server { system, launch } = server;
     let container = launch.container();
     let mounts = view.mounts(container)?;
-    // Other findings are about data that is in no lasting volume at all.
-    let is_reported = |data: &crate::data::Data<'_>| {
-        data.container.name == container.name && data.place.is_temporary()
-    };
     let volume = mounts.lasting().next();
     let Some(volume) = mounts.own_volume().or(volume.filter(|_| view.members == 1)) else {
         return Ok(None);
     };
-    if system.kept().is_empty() || view.data()?.iter().any(is_reported) {
+    if system.kept().is_empty() {
         return Ok(None);
     }
 
@@ -135,16 +139,10 @@ fn outside<'a>(view: &View<'a>, server: &Server<'a>) -> Result<Option<Finding>, 
         };
         let mounts = container.node.get("volumeMounts")?;
         let finding = match home {
-            Home::Hidden(_) => {
-                Finding::error(mounts.path(), Problem::at(&mounts), words).accepted_by("61532e83")
-            }
-            _ => Finding::warning(mounts.path(), Problem::at(&mounts), words),
+            Home::Hidden(_) => Finding::error_about(&mounts, words).accepted_by("61532e83"),
+            _ => Finding::warning_about(&mounts, words),
         };
-        return Ok(Some(
-            finding
-                .about(container.name)
-                .in_container(container.name, container.image),
-        ));
+        return Ok(Some(finding.about_container(container)));
     }
     Ok(None)
 }

@@ -1,11 +1,9 @@
 //! A member keeps its data on its node, but can move to another one.
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
 use workload::{FieldError, Node};
 
 use crate::View;
-use crate::names::Names;
 use crate::volume::Place;
 
 /// Labels that all nodes of a usual cluster share.
@@ -16,28 +14,6 @@ const COMMON: [&str; 4] = [
     "beta.kubernetes.io/arch",
 ];
 
-#[derive(Serialize)]
-struct DataOnHostPath {
-    #[serde(flatten)]
-    names: Names,
-}
-
-impl Words for DataOnHostPath {
-    fn reason(&self) -> String {
-        let (data, volume) = (self.names.keeps_data(), &self.names.volume);
-        format!("{data} in the hostPath {volume}, but the pod can move to another node")
-    }
-
-    fn why(&self) -> String {
-        "the data stays on the old node, so the member starts without it".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        let fix = self.names.fix();
-        format!("{fix}; or tie the pods to their nodes by a nodeSelector")
-    }
-}
-
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if view.is_static || is_tied(&view.pod.get("spec")?)? {
         return Ok(());
@@ -46,12 +22,16 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         if matches!(data.place, Place::HostPath(_))
             && (view.votes(data) || !data.system.storage().may_be_temporary)
         {
-            findings.push(data.finding(
-                Level::Warning,
-                DataOnHostPath {
-                    names: data.names(),
-                },
-            ));
+            let names = data.names();
+            let (keeps_data, volume, fix) = (names.keeps_data(), data.volume, names.fix());
+            let words = Plain {
+                reason: &format!(
+                    "{keeps_data} in the hostPath {volume}, but the pod can move to another node"
+                ),
+                why: "the data stays on the old node, so the member starts without it",
+                fix: &format!("{fix}; or tie the pods to their nodes by a nodeSelector"),
+            };
+            findings.push(data.finding(Level::Warning, words.with(names)));
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! `fsGroup` lets the group read a file that the system accepts only if it is private.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::catalogue::is_copy_of;
 use workload::edit::Edit;
@@ -75,9 +75,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
             file: file.path,
             what: file.what,
         };
-        let finding = Finding::warning(change.path(), Problem::at(&change), words)
-            .about(container.name)
-            .in_container(container.name, container.image);
+        let finding = Finding::warning_about(&change, words).about_container(container);
         findings.push(finding.suggest(vec![Edit::set(change.path(), ON_ROOT_MISMATCH)]));
     }
     Ok(())

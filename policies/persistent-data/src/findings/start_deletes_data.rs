@@ -60,8 +60,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                     command,
                 };
                 let finding = view.review.error_at(&deletion.step.place, value, words);
-                let finding = finding.about(container.name).level(Level::Warning);
-                findings.push(finding.in_container(container.name, container.image));
+                findings.push(finding.about_container(container).level(Level::Warning));
             }
         }
     }

@@ -1,38 +1,12 @@
 //! The rolling update of a Deployment starts a second database on the volume of the first.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, RuleError};
 use serde_json::json;
 use workload::edit::Edit;
 use workload::int_or_percent::{IntOrPercent, Rounding};
 
 use crate::View;
-use crate::names::Names;
 use crate::volume::Place;
-
-#[derive(Serialize)]
-struct UpdateSharesVolume {
-    #[serde(flatten)]
-    names: Names,
-}
-
-impl Words for UpdateSharesVolume {
-    fn reason(&self) -> String {
-        let (data, volume) = (self.names.keeps_data(), &self.names.volume);
-        format!(
-            "{data} in the volume {volume}, and an update starts the new pod before the old one stops"
-        )
-    }
-
-    fn why(&self) -> String {
-        "the new pod waits forever for the volume, or writes into the files of the old one"
-            .to_owned()
-    }
-
-    fn fix(&self) -> String {
-        "set spec.strategy to { type: Recreate }".to_owned()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     if !view.is_deployment() {
@@ -49,11 +23,17 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     for server in view.servers()? {
         let mut all = view.data_of(server)?.into_iter();
         if let Some(data) = all.find(|it| matches!(it.place, Place::Shared(_)) && !it.is_divided) {
-            let words = UpdateSharesVolume {
-                names: data.names(),
+            let names = data.names();
+            let (keeps_data, volume) = (names.keeps_data(), data.volume);
+            let words = Plain {
+                reason: &format!(
+                    "{keeps_data} in the volume {volume}, and an update starts the new pod before the old one stops"
+                ),
+                why: "the new pod waits forever for the volume, or writes into the files of the old one",
+                fix: "set spec.strategy to { type: Recreate }",
             };
             let edit = Edit::set(strategy.path(), json!({ "type": "Recreate" }));
-            let finding = Finding::error(strategy.path(), Problem::at(&strategy), words);
+            let finding = Finding::error_about(&strategy, words.with(names));
             let finding = finding.in_container(data.container.name, data.container.image);
             findings.push(finding.suggest(vec![edit]));
             break;

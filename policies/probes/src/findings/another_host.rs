@@ -2,34 +2,12 @@
 
 use std::net::IpAddr;
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
 use serde_json::json;
 use workload::edit::Edit;
 
-use crate::probe::{Handler, Kind};
+use crate::probe::Handler;
 use crate::view::View;
-
-#[derive(Serialize)]
-struct AnotherHost {
-    #[serde(skip)]
-    probe: Kind,
-    host: String,
-}
-
-impl Words for AnotherHost {
-    fn reason(&self) -> String {
-        format!(
-            "has a {} that checks the host {} instead of the pod",
-            self.probe.field(),
-            self.host
-        )
-    }
-
-    fn why(&self) -> String {
-        "the answer of another host decides about this container".to_owned()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     // On the node's network, the pod has no other address than the node's.
@@ -52,10 +30,13 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                 json!({ "name": "Host", "value": host }),
             ));
         }
-        let words = AnotherHost {
-            probe: probe.kind,
-            host: host.to_owned(),
+        let field = probe.kind.field();
+        let words = Plain {
+            reason: &format!("has a {field} that checks the host {host} instead of the pod"),
+            why: "the answer of another host decides about this container",
+            fix: "",
         };
+        let words = words.with(json!({ "host": host }));
         Ok(Some(
             container
                 .error(probe.kind, path.field("host"), words, &edits)

@@ -2,8 +2,7 @@
 
 use k8s_openapi::api::core::v1::{HTTPGetAction, TCPSocketAction};
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
-use policy::{Finding, Findings, RuleError, Words};
-use serde::Serialize;
+use policy::{Finding, Findings, Plain, RuleError};
 use workload::FieldError;
 
 use crate::container::ProbedContainer;
@@ -11,19 +10,11 @@ use crate::liveness::Concern;
 use crate::probe::{Handler, Kind, Probe};
 use crate::view::View;
 
-#[derive(Serialize)]
-struct Identical;
-
-impl Words for Identical {
-    fn reason(&self) -> String {
-        "restarts as soon as it is not ready: livenessProbe and readinessProbe are the same check"
-            .to_owned()
-    }
-
-    fn why(&self) -> String {
-        "a slow moment becomes a restart".to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "restarts as soon as it is not ready: livenessProbe and readinessProbe are the same check",
+    why: "a slow moment becomes a restart",
+    fix: "",
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     Concern::report(view, findings, |container, liveness, concern| {
@@ -54,7 +45,7 @@ fn identical(
             if timeout <= of_readiness && budget <= ready =>
         {
             container
-                .too_short(liveness, ready + 1, Identical)?
+                .too_short(liveness, ready + 1, WORDS)?
                 .map(Finding::practice)
         }
         _ => None,

@@ -1,29 +1,16 @@
 //! The readiness probe of a member succeeds whatever happens.
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
 use workload::health;
 
 use crate::probe::Kind;
 use crate::view::View;
 
-#[derive(Serialize)]
-struct CannotFail;
-
-impl Words for CannotFail {
-    fn reason(&self) -> String {
-        "has a readinessProbe whose command always succeeds".to_owned()
-    }
-
-    fn why(&self) -> String {
-        "updates and drains go on to the next member before this one is back".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        "end the command with a check of the server, without `|| true` or `exit 0` after it"
-            .to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "has a readinessProbe whose command always succeeds",
+    why: "updates and drains go on to the next member before this one is back",
+    fix: "end the command with a check of the server, without `|| true` or `exit 0` after it",
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
@@ -37,7 +24,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         }
 
         let path = Kind::Readiness.path("exec.command");
-        let finding = container.error(Kind::Readiness, path, CannotFail, &[]);
+        let finding = container.error(Kind::Readiness, path, WORDS, &[]);
         Ok(Some(finding.level(Level::Warning)))
     })
 }

@@ -1,35 +1,12 @@
 //! The readiness probe waits until the whole cluster is green.
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
 use workload::catalogue::WaitsForAll;
 use workload::edit::Edit;
 use workload::{FieldError, health};
 
 use crate::probe::{Handler, Kind, Probe};
 use crate::view::View;
-
-#[derive(Serialize)]
-struct WaitsForGreen {
-    /// The path that asks only this member.
-    #[serde(skip)]
-    instead: &'static str,
-}
-
-impl Words for WaitsForGreen {
-    fn reason(&self) -> String {
-        "has a readinessProbe that waits until the whole cluster is green".to_owned()
-    }
-
-    fn why(&self) -> String {
-        "if one member is down, the cluster is yellow, and Services send no requests to the others"
-            .to_owned()
-    }
-
-    fn fix(&self) -> String {
-        format!("ask only this member: {}", self.instead)
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     let has_peers = findings.read(view.has_peers())?.unwrap_or_default();
@@ -46,18 +23,13 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
         } else {
             Vec::new()
         };
-        Ok(Some(
-            container
-                .error(
-                    Kind::Readiness,
-                    path,
-                    WaitsForGreen {
-                        instead: request.instead,
-                    },
-                    &edits,
-                )
-                .level(Level::Warning),
-        ))
+        let words = Plain {
+            reason: "has a readinessProbe that waits until the whole cluster is green",
+            why: "if one member is down, the cluster is yellow, and Services send no requests to the others",
+            fix: &format!("ask only this member: {}", request.instead),
+        };
+        let finding = container.error(Kind::Readiness, path, words, &edits);
+        Ok(Some(finding.level(Level::Warning)))
     })
 }
 

@@ -1,7 +1,6 @@
 //! The readiness probe passes while the member waits for a person.
 
-use policy::{Findings, Level, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Level, Plain, RuleError};
 use serde_json::Value;
 use workload::{FieldError, Node, health};
 
@@ -9,22 +8,11 @@ use crate::container::ProbedContainer;
 use crate::probe::{Kind, Probe};
 use crate::view::View;
 
-#[derive(Serialize)]
-struct ReadyWhileSealed;
-
-impl Words for ReadyWhileSealed {
-    fn reason(&self) -> String {
-        "has no auto-unseal, and a readinessProbe that passes while it is sealed".to_owned()
-    }
-
-    fn why(&self) -> String {
-        "updates and drains go on to the next member, until all are sealed".to_owned()
-    }
-
-    fn fix(&self) -> String {
-        "configure auto-unseal, or use a probe that fails while the server is sealed".to_owned()
-    }
-}
+const WORDS: Plain<'_> = Plain {
+    reason: "has no auto-unseal, and a readinessProbe that passes while it is sealed",
+    why: "updates and drains go on to the next member, until all are sealed",
+    fix: "configure auto-unseal, or use a probe that fails while the server is sealed",
+};
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
@@ -43,12 +31,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
             return Ok(None);
         }
 
-        let mut finding = container.error(
-            Kind::Readiness,
-            Kind::Readiness.path(""),
-            ReadyWhileSealed,
-            &[],
-        );
+        let mut finding = container.error(Kind::Readiness, Kind::Readiness.path(""), WORDS, &[]);
         (finding.path, finding.problem) = (field.path(), policy::Problem::at(&field));
         Ok(Some(finding.level(Level::Warning)))
     })

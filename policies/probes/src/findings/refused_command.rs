@@ -1,7 +1,6 @@
 //! The server refuses the command that the probe sends.
 
-use policy::{Findings, RuleError, Words};
-use serde::Serialize;
+use policy::{Findings, Plain, RuleError};
 use serde_json::json;
 use workload::catalogue::topic;
 use workload::edit::Edit;
@@ -11,31 +10,6 @@ use workload::{FieldError, Path, health};
 use crate::container::ProbedContainer;
 use crate::probe::Kind;
 use crate::view::View;
-
-#[derive(Serialize)]
-struct RefusedCommand {
-    #[serde(skip)]
-    probe: Kind,
-    #[serde(skip)]
-    system: &'static str,
-    #[serde(skip)]
-    command: &'static str,
-}
-
-impl Words for RefusedCommand {
-    fn reason(&self) -> String {
-        format!(
-            "has a {} that always fails: {} refuses the command {}",
-            self.probe.field(),
-            self.system,
-            self.command
-        )
-    }
-
-    fn why(&self) -> String {
-        self.probe.failure().to_owned()
-    }
-}
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
     view.check_containers(findings, |container| {
@@ -52,17 +26,16 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
                 && health::needs_answer(&probe.words()?, refusable)
                 && let Some(edit) = allow(container, refusable.command)?
             {
-                let words = RefusedCommand {
-                    probe: kind,
-                    system: system.name,
-                    command: refusable.command,
+                let (field, name, command) = (kind.field(), system.name, refusable.command);
+                let words = Plain {
+                    reason: &format!(
+                        "has a {field} that always fails: {name} refuses the command {command}"
+                    ),
+                    why: kind.failure(),
+                    fix: "",
                 };
-                return Ok(Some(container.error(
-                    kind,
-                    kind.path("exec.command"),
-                    words,
-                    &[edit],
-                )));
+                let path = kind.path("exec.command");
+                return Ok(Some(container.error(kind, path, words, &[edit])));
             }
         }
         Ok(None)

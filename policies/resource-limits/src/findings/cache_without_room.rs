@@ -6,8 +6,6 @@ use workload::catalogue::Memory;
 use workload::launch::{Launch, Traces};
 use workload::quantity::Quantity;
 
-use crate::amounts::List;
-use crate::bounds::Resource;
 use crate::view::View;
 
 #[derive(Serialize)]
@@ -47,21 +45,8 @@ impl Words for CacheWithoutRoom<'_> {
 }
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
-    let pod = view.pod(Resource::Memory).ok();
-    let pod_limit = pod.as_ref().and_then(|pod| pod.positive(List::Limits));
-    let launches = view.review.pod(view.review.pod_spec()?, None);
-
-    view.each(findings, |amounts| {
-        let limit = amounts
-            .positive(List::Limits)
-            .into_iter()
-            .chain(pod_limit)
-            .min();
-        let (Resource::Memory, Some(container), Some(limit)) =
-            (amounts.resource, &amounts.container, limit)
-        else {
-            return Ok(None);
-        };
+    let launches = view.review.pod(view.spec, None);
+    view.each_memory_limit(findings, |container, limit| {
         let system = container
             .node
             .value()
@@ -103,16 +88,11 @@ fn judge(
         limit,
         percent: memory.percent,
     };
-    let level = if size < bytes {
-        Level::Warning
-    } else {
-        Level::Error
-    };
     let finding = view
         .review
         .error_at(&trace.found.place, trace.first().into(), words);
-    let finding = finding.about(container.name).level(level);
-    Some(finding.in_container(container.name, container.image))
+    let level = Level::error_if(size >= bytes);
+    Some(finding.about_container(container).level(level))
 }
 
 /// Returns the bytes of a value such as `36gb`.

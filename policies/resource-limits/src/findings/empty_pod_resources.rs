@@ -1,6 +1,6 @@
 //! The pod as a whole has resources, but neither cpu nor memory, and Kubernetes ignores those of its containers.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 use workload::edit::Edit;
 
@@ -46,11 +46,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     };
     if view.pod.is_present() && view.is_pod_empty() && (needs_guaranteed || has_or_needs_some()) {
         let place = view.pod.path();
-        let finding = Finding::error(
-            place,
-            Problem::at(&view.pod),
-            EmptyPodResources { needs_guaranteed },
-        );
+        let finding = Finding::error_about(&view.pod, EmptyPodResources { needs_guaranteed });
         findings.push(if needs_guaranteed {
             finding
         } else {

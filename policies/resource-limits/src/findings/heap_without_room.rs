@@ -10,8 +10,6 @@ use workload::edit::Edit;
 use workload::launch::Launch;
 use workload::quantity::Quantity;
 
-use crate::amounts::List;
-use crate::bounds::Resource;
 use crate::heap::{self, Heap, Room};
 use crate::view::View;
 
@@ -73,21 +71,9 @@ impl Words for HeapWithoutRoom {
 }
 
 pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), RuleError> {
-    let pod = view.pod(Resource::Memory).ok();
-    let pod_limit = pod.as_ref().and_then(|pod| pod.positive(List::Limits));
-    let launches = view.review.pod(view.review.pod_spec()?, None);
-    view.each(findings, |amounts| {
-        let limit = amounts
-            .positive(List::Limits)
-            .into_iter()
-            .chain(pod_limit)
-            .min();
-        match (amounts.resource, &amounts.container, limit) {
-            (Resource::Memory, Some(container), Some(limit)) => {
-                judge(view, &launches.launch(container)?, limit)
-            }
-            _ => Ok(None),
-        }
+    let launches = view.review.pod(view.spec, None);
+    view.each_memory_limit(findings, |container, limit| {
+        judge(view, &launches.launch(container)?, limit)
     })
 }
 
@@ -135,23 +121,16 @@ fn judge(
         is_default: false,
     };
     let texts: Vec<&str> = counted.iter().map(|option| option.text.as_str()).collect();
+    let is_inherited = first
+        .path()
+        .is_within(container.node.path().field("envFrom"));
     let finding = Finding::error(
         first.path(),
         Problem::Invalid(texts.join(" ").into()),
         words,
     )
-    .about(container.name)
-    .in_container(container.name, container.image)
-    .level(
-        if first
-            .path()
-            .is_within(container.node.path().field("envFrom"))
-        {
-            Level::Warning
-        } else {
-            Level::Error
-        },
-    )
+    .about_container(container)
+    .level(Level::error_if(!is_inherited))
     .measure(amount / room.limit)
     .suggest(heap::lower(&too_large));
     // If a sidecar stops for lack of memory, the member goes on.
@@ -188,9 +167,8 @@ fn default_heap(
     };
     let field = container.node.dig("resources.limits.memory")?;
     let variable = json!({ "name": heap.variable, "value": value });
-    let finding = Finding::error(field.path(), Problem::at(&field), words)
-        .about(container.name)
-        .in_container(container.name, container.image)
+    let finding = Finding::error_about(&field, words)
+        .about_container(container)
         .measure(amount / room.limit)
         .suggest(vec![Edit::append(
             container.node.path().field("env"),

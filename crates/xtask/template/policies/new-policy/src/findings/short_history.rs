@@ -1,6 +1,6 @@
 //! The StatefulSet keeps too few former revisions.
 
-use policy::{Finding, Findings, Problem, RuleError, Words};
+use policy::{Finding, Findings, RuleError, Words};
 use serde::Serialize;
 
 use crate::View;
@@ -38,11 +38,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     let limit = view.review.object.dig("spec.revisionHistoryLimit")?;
     let kept = limit.int32()?.map_or(DEFAULT, i64::from);
     if kept < at_least {
-        let finding = Finding::error(
-            limit.path(),
-            Problem::at(&limit),
-            ShortHistory { kept, at_least },
-        );
+        let finding = Finding::error_about(&limit, ShortHistory { kept, at_least });
         // A greater measure is worse, and the policy denies an update that increases it. Fewer revisions are worse, hence the minus.
         findings.push(finding.measure(-kept));
     }
