@@ -18,7 +18,7 @@ pub(crate) fn state(view: &View<'_>, findings: &[Finding]) -> Result<(), RuleErr
     }
 
     // A pod is ready if all its containers are, so the probe of each server helps.
-    let main = view.main.clone()?;
+    let main = view.main()?;
     let mut statements = Vec::new();
     for container in &view.containers {
         let is_main = Some(container.container.node.path()) == main;

@@ -19,8 +19,8 @@ pub struct View<'a> {
     pub(crate) review: &'a Review<'a>,
     pub(crate) pod: Node<'a>,
     pub(crate) containers: Vec<ProbedContainer<'a>>,
-    /// The place of the container that does the work of the pod.
-    pub(crate) main: Result<Option<Path>, FieldError>,
+    /// The answer can need the start scripts, and only a missing probe asks for it.
+    main: OnceCell<Result<Option<Path>, FieldError>>,
     /// Whether the members vote. The answer reads all containers, and rules ask it for each.
     votes: OnceCell<Result<bool, FieldError>>,
 }
@@ -35,16 +35,19 @@ impl<'a> View<'a> {
         let containers = containers(&pod)?
             .into_iter()
             .map(|container| ProbedContainer::read(container, &launches, settings.pods));
-        let containers = containers.collect::<Result<Vec<_>, _>>()?;
-        let main = main_of(&containers);
         Ok(Self {
             settings,
             review,
             pod,
-            containers,
-            main,
+            containers: containers.collect::<Result<_, _>>()?,
+            main: OnceCell::new(),
             votes: OnceCell::new(),
         })
+    }
+
+    /// Returns the place of the container that does the work of the pod.
+    pub(crate) fn main(&self) -> Result<Option<Path>, FieldError> {
+        self.main.get_or_init(|| main_of(&self.containers)).clone()
     }
 
     /// Adds the findings that `check` returns about each container that runs as long as the pod.
@@ -100,7 +103,7 @@ impl<'a> View<'a> {
         container: &ProbedContainer<'_>,
         kind: Kind,
     ) -> Result<bool, FieldError> {
-        if self.main.clone()? != Some(container.container.node.path()) {
+        if self.main()? != Some(container.container.node.path()) {
             return Ok(false);
         }
         if container.votes() {

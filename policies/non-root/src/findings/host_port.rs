@@ -75,13 +75,12 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
     let pod = view.review.pod_spec()?;
     let network = pod.get("hostNetwork")?;
     let (host_network, port) = (network.boolean()? == Some(true), first_port(&pod)?);
-    let starts_first = starts_first(view)?;
     let finding = match port {
         Some((container, port, number)) if !host_network => {
             let words = HostPort {
                 container: Some(container.name.to_owned()),
                 port: Some(number),
-                starts_first,
+                starts_first: starts_first(view)?,
             };
             let finding = Finding::error_about(&port, words);
             finding.in_container(container.name, container.image)
@@ -90,7 +89,7 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
             let words = HostPort {
                 container: None,
                 port: port.map(|(_, _, number)| number),
-                starts_first,
+                starts_first: starts_first(view)?,
             };
             Finding::error_about(&network, words)
         }

@@ -41,17 +41,15 @@ pub(super) fn check(view: &View<'_>, findings: &mut Findings<'_>) -> Result<(), 
 }
 
 fn above_limit(amounts: &Amounts<'_>, max: Option<&Quantity>) -> Option<Finding> {
+    if !amounts.is_request_above_limit() {
+        return None;
+    }
     let (request, limit) = (amounts.request.as_ref()?, amounts.limit.clone()?);
     let allowed = max.filter(|max| request > max);
     let remedy = Remedy {
         limit: Some(allowed.unwrap_or(request).clone()),
         request: allowed.cloned(),
     };
-    let finding = || {
-        amounts.finding(List::Requests, remedy, |amount| RequestAboveLimit {
-            amount,
-            limit,
-        })
-    };
-    amounts.is_request_above_limit().then(finding)
+    let words = |amount| RequestAboveLimit { amount, limit };
+    Some(amounts.finding(List::Requests, remedy, words))
 }
