@@ -113,7 +113,8 @@ impl<'l, 'a> Traces<'l, 'a> {
 
     /// Returns the container and those that run before it.
     pub fn with_preparing(&self) -> impl Iterator<Item = &Launch<'a>> {
-        let others = self.others().iter();
+        let has_init = self.launch.pod.spec.value_at("initContainers").is_some();
+        let others = if has_init { self.others() } else { &[] }.iter();
         let preparing = others.filter(|other| other.container.role == Role::Init);
         [self.launch].into_iter().chain(preparing)
     }
