@@ -234,7 +234,16 @@ struct Judged<'a> {
     kind: &'a str,
     name: &'a str,
     /// Absent on DELETE.
-    object: Option<Arc<Value>>,
+    object: Option<&'a Value>,
+    /// Most requests need no copy, because no rule looks up the kind.
+    copy: OnceLock<Option<Arc<Value>>>,
+}
+
+impl Judged<'_> {
+    fn shared(&self) -> Option<Arc<Value>> {
+        let copy = || self.object.cloned().map(Arc::new);
+        self.copy.get_or_init(copy).clone()
+    }
 }
 
 /// The objects of the judged object's namespace, as they will be once the request is done.
@@ -272,13 +281,14 @@ impl<'a> Namespace<'a> {
     }
 
     /// Returns the namespace of the request, with `object` in the place of what the cluster holds under its name.
-    pub fn with(cluster: &'a dyn Cluster, request: &Request<'a>, object: &Value) -> Self {
+    pub fn with(cluster: &'a dyn Cluster, request: &Request<'a>, object: &'a Value) -> Self {
         let is_delete = request.operation == Operation::Delete;
         let judged = Judged {
             group: request.target_group(),
             kind: request.target_kind(),
             name: request.name_of(),
-            object: (!is_delete).then(|| Arc::new(object.clone())),
+            object: (!is_delete).then_some(object),
+            copy: OnceLock::new(),
         };
         Self {
             judged: Some(judged),
@@ -305,7 +315,7 @@ impl<'a> Namespace<'a> {
         let is_judged =
             |object: &Value| judged.is_some_and(|judged| name_of(object) == judged.name);
         objects.retain(|object| !is_being_deleted(object) && !is_judged(object));
-        objects.extend(judged.and_then(|judged| judged.object.clone()));
+        objects.extend(judged.and_then(Judged::shared));
         if *listed == STATEFUL_SETS {
             let entry =
                 |set: &Arc<Value>| (Arc::as_ptr(set).addr(), (Arc::clone(set), Box::default()));
@@ -333,7 +343,7 @@ impl<'a> Namespace<'a> {
         let group = split_api_version(api_version).map_or("", |(group, _)| group);
         match &self.judged {
             Some(judged) if (judged.group, judged.kind, judged.name) == (group, kind, name) => {
-                Ok(judged.object.clone())
+                Ok(judged.shared())
             }
             _ => self.cluster.get(api_version, kind, name),
         }
