@@ -95,7 +95,7 @@ impl<'a> Example<'a> {
                 format!(
                     "  --allow-context-aware \\\n  --replay-host-capabilities-interactions policies/{name}/{LOOK_UPS} \\\n"
                 ),
-                "The file `look-ups.yaml` answers the look-ups of the policy in place of a cluster.\n",
+                "The file `look-ups.yaml` answers the lookups of the policy in place of a cluster.\n",
             )
         };
 
