@@ -114,6 +114,16 @@ pub struct Parsed {
     pub problems: Vec<Problem>,
 }
 
+impl Parsed {
+    /// Returns the documents, or else the first problem as `NAME:LINE:COLUMN: message`.
+    pub fn checked(self, name: &str) -> Result<Vec<Document>, String> {
+        match self.problems.first() {
+            Some(it) => Err(format!("{name}:{}:{}: {}", it.line, it.column, it.message)),
+            None => Ok(self.documents),
+        }
+    }
+}
+
 /// Returns whether a text is a template of manifests: it has `{{` where YAML has a key or a value.
 pub fn is_template(text: &str) -> bool {
     helm::first(text).is_some()
@@ -220,7 +230,7 @@ impl Problems {
                 .told
                 .last()
                 .map_or((1, 1), |last| (last.line, last.column));
-            let message = "more problems follow that are not told: correct these first".to_owned();
+            let message = "more errors follow; correct these first".to_owned();
             let is_foreign = self.told.iter().all(|problem| problem.is_foreign);
             self.told.push(Problem {
                 line,

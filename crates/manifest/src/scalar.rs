@@ -3,6 +3,9 @@
 //! The rules are those of `resolve.go` in go.yaml.in/yaml/v2 and of `convertToJSONableObject` in sigs.k8s.io/yaml. A
 //! test compares them with `tests/data/kubectl.jsonl`.
 
+use base64::Engine;
+use base64::alphabet::STANDARD;
+use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
 use serde_json::{Number, Value};
 
 /// A scalar, before it becomes a value or a key.
@@ -266,42 +269,11 @@ fn key_of_float(float: f64) -> String {
     }
 }
 
-/// Decodes standard base64 with padding. It skips line ends, as Go's decoder does.
+/// Decodes standard base64 with padding. It skips line ends and accepts unused bits, as Go's decoder does.
 fn base64(text: &str) -> Option<Vec<u8>> {
-    let digits: Vec<u8> = text
-        .bytes()
-        .filter(|byte| !matches!(byte, b'\n' | b'\r'))
-        .collect();
-    if !digits.len().is_multiple_of(4) {
-        return None;
-    }
-    let padding = digits
-        .iter()
-        .rev()
-        .take_while(|byte| **byte == b'=')
-        .count();
-    if padding > 2 {
-        return None;
-    }
-    let mut bytes = Vec::with_capacity(digits.len() / 4 * 3);
-    let (mut bits, mut held) = (0_u32, 0);
-    for digit in &digits[..digits.len() - padding] {
-        let value = match digit {
-            b'A'..=b'Z' => digit - b'A',
-            b'a'..=b'z' => digit - b'a' + 26,
-            b'0'..=b'9' => digit - b'0' + 52,
-            b'+' => 62,
-            b'/' => 63,
-            _ => return None,
-        };
-        bits = bits << 6 | u32::from(value);
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.push((bits >> held & 0xFF) as u8);
-        }
-    }
-    Some(bytes)
+    let config = GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
+    let digits = text.replace(['\n', '\r'], "");
+    GeneralPurpose::new(&STANDARD, config).decode(digits).ok()
 }
 
 /// Returns whether go-yaml accepts the text as `!!timestamp`. It needs year, month and day, and the time of day is not

@@ -10,7 +10,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::model::input::{Content, ENDINGS, Input, Renderer, STDIN, cannot_read};
 use crate::model::note::NoteKind;
-use crate::model::paths::{absolute, name_of};
+use crate::model::paths::{absolute, is_hidden, name_of, or_here, real};
 use crate::plan::{is_special, plan, with_targets};
 use crate::read::fixture;
 
@@ -25,16 +25,8 @@ pub fn find(
     follow_links: bool,
     is_excluded: &dyn Fn(&str) -> bool,
 ) -> Vec<Input> {
-    let roots = if follow_links {
-        None
-    } else {
-        Some(
-            paths
-                .iter()
-                .filter_map(|path| fs::canonicalize(path).ok())
-                .collect(),
-        )
-    };
+    let real = paths.iter().flat_map(fs::canonicalize);
+    let roots = (!follow_links).then(|| real.collect());
     let mut search = Search {
         roots,
         ..Search::default()
@@ -112,21 +104,8 @@ impl Search {
     }
 
     fn unreadable(&mut self, path: &Path, reason: String) {
-        self.add(
-            name_of(path),
-            Content::Unreadable(reason),
-            path.to_owned(),
-            None,
-        );
-    }
-
-    fn skip(&mut self, path: &Path, kind: NoteKind, reason: &'static str, folder: &Arc<str>) {
-        self.add(
-            name_of(path),
-            Content::Skipped(kind, reason),
-            path.to_owned(),
-            Some(folder),
-        );
+        let content = Content::Unreadable(reason);
+        self.add(name_of(path), content, path.to_owned(), None);
     }
 
     fn path(&mut self, path: &Path) {
@@ -135,16 +114,8 @@ impl Search {
         } else {
             Some(path)
         };
-        // The parent of a lone file name is empty.
-        let folder = folder.map(|folder| {
-            if folder.as_os_str().is_empty() {
-                Path::new(".")
-            } else {
-                folder
-            }
-        });
-        self.named
-            .extend(folder.and_then(|folder| fs::canonicalize(folder).ok()));
+        let folder = folder.and_then(|folder| fs::canonicalize(or_here(folder)).ok());
+        self.named.extend(folder);
         match fs::metadata(path) {
             Ok(metadata) if metadata.is_dir() => self.folder(path),
             Ok(_) => self.file(path, None),
@@ -154,8 +125,8 @@ impl Search {
 
     fn file(&mut self, path: &Path, folder: Option<&Arc<str>>) {
         // A pipe of the shell (`/dev/fd/63`) is readable and has no path of its own.
-        let real = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-        self.add(name_of(path), Content::File(path.to_owned()), real, folder);
+        let content = Content::File(path.to_owned());
+        self.add(name_of(path), content, real(path), folder);
     }
 
     fn folder(&mut self, folder: &Path) {
@@ -204,15 +175,10 @@ impl Search {
                 }
             }
         }
-        if files.is_empty()
-            && skipped
-                .iter()
-                .all(|(_, kind, _)| *kind == NoteKind::Skipped)
-        {
-            self.unreadable(
-                folder,
-                "there is no manifest in this folder (.yaml, .yml or .json)".to_owned(),
-            );
+        let is_minor = |(_, kind, _): &(PathBuf, NoteKind, &str)| *kind == NoteKind::Skipped;
+        if files.is_empty() && skipped.iter().all(is_minor) {
+            let reason = "there is no manifest in this directory (.yaml, .yml or .json)";
+            self.unreadable(folder, reason.to_owned());
         }
         for file in files {
             match file {
@@ -221,7 +187,8 @@ impl Search {
             }
         }
         for (path, kind, reason) in skipped {
-            self.skip(&path, kind, reason, &name);
+            let content = Content::Skipped(kind, reason);
+            self.add(name_of(&path), content, path, Some(&name));
         }
     }
 
@@ -242,11 +209,8 @@ impl Search {
         if is_fixture {
             return Some((NoteKind::NotJudged, fixture::NOTE));
         }
-        if self
-            .roots
-            .as_ref()
-            .is_some_and(|roots| entry.path_is_symlink() && leads_out(path, roots))
-        {
+        let roots = self.roots.as_ref().filter(|_| entry.path_is_symlink());
+        if roots.is_some_and(|roots| leads_out(path, roots)) {
             return Some((NoteKind::NotJudged, LINK));
         }
         // To read a pipe or a device may never end.
@@ -258,171 +222,113 @@ impl Search {
     }
 }
 
-fn is_hidden(path: &Path) -> bool {
-    path.file_name()
-        .is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
-}
-
 fn is_manifest(path: &Path) -> bool {
-    path.extension().is_some_and(|ending| {
-        ENDINGS
-            .iter()
-            .any(|known| ending.eq_ignore_ascii_case(known))
-    }) || is_special(path)
-        || path.extension().is_some_and(|ending| ending == "gotmpl")
+    let ending = path.extension().unwrap_or_default();
+    let is_known = |known: &&str| ending.eq_ignore_ascii_case(known);
+    ENDINGS.iter().any(is_known) || ending == "gotmpl" || is_special(path)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::Directory;
 
-    fn names(folder: &Path, paths: &[&str]) -> Vec<String> {
-        let paths: Vec<PathBuf> = paths.iter().map(|path| folder.join(path)).collect();
-        let prefix = format!("{}/", folder.display());
-        let inputs = find(&paths, false, &|_| false);
-        let read = inputs
-            .iter()
-            .filter(|input| !matches!(input.content, Content::Skipped(..)));
-        read.map(|input| input.name.replace(&prefix, "")).collect()
+    fn inputs(folder: &Directory, paths: &[&str]) -> Vec<Input> {
+        let paths: Vec<PathBuf> = paths.iter().map(|path| folder.root.join(path)).collect();
+        find(&paths, false, &|_| false)
     }
 
-    fn folder(files: &[&str]) -> tempfile::TempDir {
-        let folder = tempfile::tempdir().unwrap();
-        for file in files {
-            let path = folder.path().join(file);
-            fs::create_dir_all(path.parent().unwrap()).unwrap();
-            fs::write(path, "").unwrap();
-        }
-        folder
+    fn names(folder: &Directory, paths: &[&str]) -> Vec<String> {
+        let mut read = inputs(folder, paths);
+        read.retain(|input| !matches!(input.content, Content::Skipped(..)));
+        read.iter().map(|input| folder.name(&input.name)).collect()
+    }
+
+    fn folder<const N: usize>(files: [&str; N]) -> Directory {
+        Directory::new(&files.map(|file| (file, "")))
+    }
+
+    fn is_read(input: &Input) -> bool {
+        matches!(input.content, Content::File(_))
     }
 
     #[test]
     fn a_folder_gives_its_manifests_by_name() {
-        let folder = folder(&[
-            "b.yml",
-            "a.yaml",
-            "c.JSON",
-            "x.txt",
-            "yaml",
-            ".hidden.yaml",
-            ".git/a.yaml",
-            "sub/d.yaml",
-            "x.yaml/e.yaml",
-        ]);
-        assert_eq!(
-            names(folder.path(), &[""]),
-            ["a.yaml", "b.yml", "c.JSON", "sub/d.yaml", "x.yaml/e.yaml"]
-        );
+        let manifests = ["a.yaml", "b.yml", "c.JSON", "sub/d.yaml", "x.yaml/e.yaml"];
+        let folder = folder(["x.txt", "yaml", ".hidden.yaml", ".git/a.yaml"]);
+        for file in manifests.iter().rev() {
+            folder.write(file, "");
+        }
+        assert_eq!(names(&folder, &[""]), manifests);
         // A file that the user names is read, whatever its name is.
-        assert_eq!(
-            names(folder.path(), &["x.txt", ".git"]),
-            ["x.txt", ".git/a.yaml"]
-        );
+        assert_eq!(names(&folder, &["x.txt", ".git"]), ["x.txt", ".git/a.yaml"]);
     }
 
     #[test]
     fn a_file_is_read_once_in_the_order_of_the_paths() {
-        let folder = folder(&["a.yaml", "b.yaml"]);
-        assert_eq!(
-            names(folder.path(), &["b.yaml", "", "a.yaml", "./b.yaml"]),
-            ["b.yaml", "a.yaml"]
-        );
+        let folder = folder(["a.yaml", "b.yaml"]);
+        let paths = ["b.yaml", "", "a.yaml", "./b.yaml"];
+        assert_eq!(names(&folder, &paths), ["b.yaml", "a.yaml"]);
     }
 
     #[test]
     fn what_cannot_be_read_is_an_input_that_says_so() {
-        let folder = folder(&["empty/x.txt"]);
-        let reason =
-            |path: &str| match &find(&[folder.path().join(path)], false, &|_| false)[0].content {
-                Content::Unreadable(reason) => reason.clone(),
-                other => panic!("{other:?}"),
-            };
-        assert_eq!(reason("missing"), "there is no such file or folder");
-        assert_eq!(
-            reason("empty"),
-            "there is no manifest in this folder (.yaml, .yml or .json)"
-        );
+        let folder = folder(["empty/x.txt"]);
+        let reason = |path: &str| inputs(&folder, &[path])[0].read().unwrap_err();
+        assert_eq!(reason("missing"), "there is no such file or directory");
+        let empty = "there is no manifest in this directory (.yaml, .yml or .json)";
+        assert_eq!(reason("empty"), empty);
     }
 
     #[cfg(unix)]
     #[test]
     fn links_are_followed_and_circles_end() {
         use std::os::unix::fs::symlink;
-        let folder = folder(&["real/a.yaml"]);
-        symlink(folder.path(), folder.path().join("real/circle")).unwrap();
-        symlink("real", folder.path().join("again")).unwrap();
-        symlink("nowhere.yaml", folder.path().join("dangling.yaml")).unwrap();
-        symlink("nowhere", folder.path().join("dangling")).unwrap();
-        assert_eq!(
-            names(folder.path(), &[""]),
-            ["again/a.yaml", "dangling.yaml", "real/a.yaml"]
-        );
-        let inputs = find(&[folder.path().to_owned()], false, &|_| false);
-        let dangling = inputs
-            .iter()
-            .find(|input| input.name.ends_with("dangling.yaml"))
-            .unwrap();
-        assert_eq!(
-            dangling.read().unwrap_err(),
-            "cannot be read: it is a link to nothing"
-        );
+        let folder = folder(["real/a.yaml"]);
+        symlink(&folder.root, folder.root.join("real/circle")).unwrap();
+        symlink("real", folder.root.join("again")).unwrap();
+        symlink("nowhere.yaml", folder.root.join("dangling.yaml")).unwrap();
+        symlink("nowhere", folder.root.join("dangling")).unwrap();
+        let found = ["again/a.yaml", "dangling.yaml", "real/a.yaml"];
+        assert_eq!(names(&folder, &[""]), found);
+        let reason = inputs(&folder, &[""])[1].read().unwrap_err();
+        assert_eq!(reason, "cannot be read: it is a link to nothing");
     }
 
     #[cfg(unix)]
     #[test]
     fn links_out_of_the_paths_and_special_files_are_skipped_with_a_note() {
         use std::os::unix::{fs::symlink, net::UnixListener};
-        let (outside, folder) = (
-            folder(&["secret.yaml"]),
-            folder(&["a.yaml", ".hidden.yaml"]),
-        );
-        symlink(
-            outside.path().join("secret.yaml"),
-            folder.path().join("link.yaml"),
-        )
-        .unwrap();
-        symlink(outside.path(), folder.path().join("links")).unwrap();
-        let _socket = UnixListener::bind(folder.path().join("socket.yaml")).unwrap();
-        assert_eq!(names(folder.path(), &[""]), ["a.yaml"]);
-        let inputs = find(&[folder.path().to_owned()], false, &|_| false);
+        let (other, folder) = (folder(["secret.yaml"]), folder(["a.yaml", ".hidden.yaml"]));
+        let (outside, inside) = (&other.root, &folder.root);
+        symlink(outside.join("secret.yaml"), inside.join("link.yaml")).unwrap();
+        symlink(outside, inside.join("links")).unwrap();
+        let _socket = UnixListener::bind(inside.join("socket.yaml")).unwrap();
+        assert_eq!(names(&folder, &[""]), ["a.yaml"]);
         let is_shown =
-            |input: &&Input| matches!(input.content, Content::Skipped(NoteKind::NotJudged, _));
-        assert_eq!(inputs.iter().filter(is_shown).count(), 3);
-        let inputs = find(&[folder.path().to_owned()], true, &|_| false);
-        let is_read = |input: &&Input| matches!(input.content, Content::File(_));
+            |input: &Input| matches!(input.content, Content::Skipped(NoteKind::NotJudged, _));
         assert_eq!(
-            inputs.iter().filter(is_read).count(),
-            3,
-            "the file, and the linked one in both places"
+            inputs(&folder, &[""]).into_iter().filter(is_shown).count(),
+            3
         );
+
+        let read = |paths: &[PathBuf], follow_links| {
+            let inputs = find(paths, follow_links, &|_| false);
+            inputs.into_iter().filter(is_read).count()
+        };
+        // The file, and the linked one in both places.
+        assert_eq!(read(std::slice::from_ref(inside), true), 3);
         // Both paths are named: the link leads to one of them.
-        let inputs = find(
-            &[folder.path().to_owned(), outside.path().to_owned()],
-            false,
-            &|_| false,
-        );
-        assert_eq!(
-            inputs
-                .iter()
-                .filter(|input| matches!(input.content, Content::File(_)))
-                .count(),
-            4
-        );
+        assert_eq!(read(&[inside.clone(), outside.clone()], false), 4);
     }
 
     #[test]
     fn a_named_file_is_judged_as_such_in_any_order() {
-        let folder = folder(&["a.yaml", "b.yaml", ".c.yaml"]);
-        let path = |name: &str| folder.path().join(name);
-        for paths in [
-            [path(""), path("a.yaml"), path(".c.yaml")],
-            [path(".c.yaml"), path("a.yaml"), path("")],
-        ] {
-            let inputs = find(&paths, false, &|_| false);
-            let named = inputs.iter().filter(|input| {
-                input.folder.is_none() && matches!(input.content, Content::File(_))
-            });
-            assert_eq!(named.count(), 2);
+        let folder = folder(["a.yaml", "b.yaml", ".c.yaml"]);
+        for paths in [["", "a.yaml", ".c.yaml"], [".c.yaml", "a.yaml", ""]] {
+            let inputs = inputs(&folder, &paths);
+            let is_named = |input: &&Input| input.folder.is_none() && is_read(input);
+            assert_eq!(inputs.iter().filter(is_named).count(), 2);
             assert_eq!(inputs.len(), 3);
         }
     }

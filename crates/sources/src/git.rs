@@ -1,6 +1,5 @@
 //! The files of another revision, so that a check can compare with them.
 
-use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -38,27 +37,21 @@ impl Revision {
     pub fn read_around(path: &Path, name: &str) -> Result<Self> {
         let files = TempDir::new()?;
         let index = files.path().join("index");
-        let folder = path
-            .ancestors()
-            .find(|folder| folder.is_dir())
-            .unwrap_or(Path::new("."));
-        let repository = git(&index, folder, ["rev-parse", "--show-toplevel"])?;
-        let repository = fs::canonicalize(repository)?;
+        let git = |folder: &Path, arguments: &[&str]| git(&index, folder, arguments);
+        let folder = path.ancestors().find(|folder| folder.is_dir());
+        let folder = folder.unwrap_or(Path::new("."));
+        let repository = fs::canonicalize(git(folder, &["rev-parse", "--show-toplevel"])?)?;
         let tree = format!("{name}^{{tree}}");
-        let tree = git(
-            &index,
-            &repository,
-            ["rev-parse", "--verify", "--end-of-options", &tree],
-        )
-        .with_context(|| format!("there is no revision {name}"))?;
-        git(&index, &repository, ["read-tree", &tree])?;
+        let verify = ["rev-parse", "--verify", "--end-of-options", &tree];
+        let tree =
+            git(&repository, &verify).with_context(|| format!("there is no revision {name}"))?;
+        git(&repository, &["read-tree", &tree])?;
         // Kustomizations are built in the real path.
         let tree = fs::canonicalize(files.path())?.join("tree");
         let prefix = format!("--prefix={}/", tree.display());
         git(
-            &index,
             &repository,
-            ["checkout-index", "--all", "--force", &prefix],
+            &["checkout-index", "--all", "--force", &prefix],
         )?;
         // So that paths of the repository are found from its files.
         fs::create_dir_all(tree.join(".git"))?;
@@ -89,17 +82,9 @@ impl Revision {
             if !old.exists() {
                 continue;
             }
-            let name_of = |found: &str| {
-                let rest = Path::new(found)
-                    .strip_prefix(&old)
-                    .map(Path::to_owned)
-                    .unwrap_or_default();
-                let name = if rest.as_os_str().is_empty() {
-                    path.clone()
-                } else {
-                    path.join(rest)
-                };
-                name_of(&name)
+            let name_of = |found: &str| match Path::new(found).strip_prefix(&old) {
+                Ok(rest) if !rest.as_os_str().is_empty() => name_of(&path.join(rest)),
+                _ => name_of(path),
             };
             let mut found = find(std::slice::from_ref(&old), false, &|found| {
                 is_excluded(&name_of(found))
@@ -143,20 +128,11 @@ impl Revision {
 }
 
 /// Runs git with an index of its own, and returns what it prints. It must open no connection, not even for missing files.
-fn git(
-    index: &Path,
-    folder: &Path,
-    arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
-) -> Result<String> {
+fn git(index: &Path, folder: &Path, arguments: &[&str]) -> Result<String> {
     let mut command = Command::new("git");
-    command.args([
-        "-c",
-        "filter.lfs.smudge=",
-        "-c",
-        "filter.lfs.process=",
-        "-c",
-        "filter.lfs.required=false",
-    ]);
+    for setting in ["smudge=", "process=", "required=false"] {
+        command.args(["-c", &format!("filter.lfs.{setting}")]);
+    }
     command
         .args(arguments)
         .current_dir(folder)

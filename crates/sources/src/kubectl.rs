@@ -123,19 +123,9 @@ pub fn read(target: &Target, wanted: KindFilter, more: &[&str]) -> Result<(Input
         .collect();
     let mut items = Vec::new();
     for (resource, answer) in resources.into_iter().zip(answers) {
-        let list = match answer.failure {
-            Some(reason) => Err(reason),
-            None => {
-                serde_json::from_slice::<Value>(&answer.text).map_err(|error| error.to_string())
-            }
-        };
-        match list {
-            Ok(mut list) => items.extend(
-                list["items"]
-                    .as_array_mut()
-                    .map(std::mem::take)
-                    .unwrap_or_default(),
-            ),
+        let parse = || serde_json::from_slice::<Value>(&answer.text).map_err(|it| it.to_string());
+        match answer.failure.map_or_else(parse, Err) {
+            Ok(mut list) => items.append(list["items"].as_array_mut().unwrap_or(&mut Vec::new())),
             Err(reason) => not_read.push(NotRead { resource, reason }),
         }
     }
@@ -151,14 +141,12 @@ pub fn read(target: &Target, wanted: KindFilter, more: &[&str]) -> Result<(Input
     }
 
     let text = json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string();
-    Ok((
-        Input {
-            name: String::new(),
-            content: Content::Text(text.into_bytes()),
-            folder: None,
-        },
-        not_read,
-    ))
+    let input = Input {
+        name: String::new(),
+        content: Content::Text(text.into_bytes()),
+        folder: None,
+    };
+    Ok((input, not_read))
 }
 
 /// Returns the error in the messages of kubectl. Lines of its log, such as `E1225 10:00:00 …`, and warnings come before it.

@@ -14,6 +14,8 @@ mod plan;
 mod program;
 mod read;
 mod releases;
+#[cfg(test)]
+mod tests;
 
 pub use find::find;
 pub use git::Revision;

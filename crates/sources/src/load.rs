@@ -11,7 +11,7 @@ use crate::model::input::{Content, Input, Renderer};
 use crate::model::loaded::Loaded;
 use crate::model::reason::{Cause, Reason};
 use crate::read::file;
-use crate::releases::expand::Releases;
+use crate::releases::expand::Expansion;
 use crate::releases::fleet;
 use crate::releases::installation::Installation;
 
@@ -38,7 +38,7 @@ impl Loader<'_> {
         let mut loaded = self.load_each(inputs);
         let installations = match self.render {
             Some(options) => {
-                Releases::deploy_all(inputs, options, &mut loaded, self.done).installations
+                Expansion::deploy_all(inputs, options, &mut loaded, self.done).installations
             }
             None => Vec::new(),
         };
@@ -52,7 +52,7 @@ impl Loader<'_> {
         };
 
         let mut missing =
-            Releases::deploy_all(inputs, options, &mut self.load_each(inputs), self.done).missing;
+            Expansion::deploy_all(inputs, options, &mut self.load_each(inputs), self.done).missing;
         for input in inputs {
             if let Content::Folder(Renderer::Kustomize, folder) = &input.content {
                 missing.extend(build::wanted(folder, &options.charts));
@@ -79,7 +79,7 @@ impl Loader<'_> {
     fn load_one(&self, position: usize, input: &Input) -> Loaded {
         match (&input.content, self.render) {
             (Content::Folder(Renderer::Kustomize, folder), Some(options)) => {
-                build::load(position, input, folder, options)
+                build::load(position, input, folder, None, options)
             }
             // It is not known yet whether a release gives the chart other values.
             (Content::Folder(Renderer::Helm, _), Some(_)) => Loaded::default(),

@@ -8,7 +8,7 @@ use crate::helm::template;
 use crate::kustomize::file::{FILES, Kustomization, is_kustomization};
 use crate::model::input::{Content, Input, Renderer};
 use crate::model::note::NoteKind;
-use crate::model::paths::absolute;
+use crate::model::paths::{absolute, or_here};
 use crate::releases::fleet::bundle::{Bundle, has_name};
 
 /// Returns whether a file of this name makes its folder a kustomization or a chart.
@@ -40,11 +40,6 @@ pub(crate) fn plan(inputs: Vec<(Input, PathBuf)>, named: &HashSet<PathBuf>) -> V
     kustomizations.choose(named);
 
     let plan = |(input, real): (Input, PathBuf)| {
-        let found_in = |folder: &Path| {
-            Path::new(&input.name)
-                .parent()
-                .map_or_else(|| folder.to_owned(), Path::to_owned)
-        };
         let Some(folder) = real.parent() else {
             return input;
         };
@@ -65,10 +60,7 @@ pub(crate) fn plan(inputs: Vec<(Input, PathBuf)>, named: &HashSet<PathBuf>) -> V
             None => false,
         };
         if let Some(renderer) = renderer(&real).filter(|_| renders) {
-            let path = match found_in(folder) {
-                path if path.as_os_str().is_empty() => PathBuf::from("."),
-                path => path,
-            };
+            let path = or_here(Path::new(&input.name).parent().unwrap_or(folder)).to_owned();
             return Input {
                 name: path.display().to_string(),
                 content: Content::Folder(renderer, path),
@@ -78,24 +70,14 @@ pub(crate) fn plan(inputs: Vec<(Input, PathBuf)>, named: &HashSet<PathBuf>) -> V
         let is_part = input.folder.is_some() && is_part_of(folder.ancestors())
             || kustomizations.parts.contains(&real) && !is_lone_link(Path::new(&input.name))
             || kustomizations.all.contains_key(folder) && is_special(&real);
-        if kustomizations.unused.contains(folder) && is_special(&real) {
-            return Input {
-                content: Content::Skipped(NoteKind::NotJudged, UNUSED),
-                ..input
-            };
-        }
-        let part = Content::Skipped(
-            NoteKind::Skipped,
-            "skipped: only a part of a kustomization or a chart",
-        );
-        if is_part {
-            Input {
-                content: part,
-                ..input
-            }
+        let content = if kustomizations.unused.contains(folder) && is_special(&real) {
+            Content::Skipped(NoteKind::NotJudged, UNUSED)
+        } else if is_part {
+            Content::Skipped(NoteKind::Skipped, PART)
         } else {
-            input
-        }
+            input.content
+        };
+        Input { content, ..input }
     };
     inputs.into_iter().map(plan).collect()
 }
@@ -148,19 +130,19 @@ pub(crate) fn with_targets(inputs: Vec<Input>, named: &HashSet<PathBuf>) -> Vec<
                 folder: input.folder.clone(),
             }));
         } else if input.folder.is_some() && is_part(&path, is_file) {
-            input.content = Content::Skipped(
-                NoteKind::Skipped,
-                "skipped: only a part of a bundle of Fleet",
-            );
+            input.content = Content::Skipped(NoteKind::Skipped, PART_OF_BUNDLE);
         }
         planned.push(input);
     }
     planned
 }
 
+const PART: &str = "skipped: only a part of a kustomization or a chart";
+const PART_OF_BUNDLE: &str = "skipped: only a part of a bundle of Fleet";
 const UNUSED: &str = "skipped: no kustomization uses this component; to check it, name it";
 
 /// The kustomizations among the inputs, and those that they refer to.
+#[derive(Default)]
 struct Kustomizations {
     /// By folder: the files and folders that the kustomization refers to.
     all: BTreeMap<PathBuf, Vec<PathBuf>>,
@@ -176,40 +158,29 @@ struct Kustomizations {
 
 impl Kustomizations {
     fn read(folders: impl Iterator<Item = PathBuf>) -> Self {
-        let mut all = BTreeMap::new();
-        let (mut parts, mut unused) = (HashSet::new(), HashSet::new());
-        let mut charts = HashSet::new();
+        let mut found = Self::default();
         let mut next: Vec<PathBuf> = folders.collect();
         while let Some(folder) = next.pop() {
-            if all.contains_key(&folder) {
+            if found.all.contains_key(&folder) {
                 continue;
             }
             let Some(kustomization) = Kustomization::read(&folder) else {
                 continue;
             };
-            charts.extend(
-                kustomization
-                    .charts()
-                    .iter()
-                    .filter_map(|chart| kustomization.local_chart(chart)),
-            );
+            for chart in kustomization.charts() {
+                found.charts.extend(kustomization.local_chart(&chart));
+            }
 
             let own = kustomization.parts();
             next.extend(own.iter().filter(|part| part.is_dir()).cloned());
-            parts.extend(own.iter().cloned());
+            found.parts.extend(own.iter().cloned());
             if kustomization.is_component() {
-                unused.insert(folder.clone());
+                found.unused.insert(folder.clone());
             }
-            all.insert(folder, own);
+            found.all.insert(folder, own);
         }
-        unused.retain(|folder| !parts.contains(folder));
-        Self {
-            all,
-            parts,
-            chosen: BTreeSet::new(),
-            unused,
-            charts,
-        }
+        found.unused.retain(|folder| !found.parts.contains(folder));
+        found
     }
 
     /// Chooses the folders to build: the named ones, those that no other refers to, and one of each circle.
@@ -218,12 +189,8 @@ impl Kustomizations {
         let mut reached = HashSet::new();
         let is_top = |folder: &&PathBuf| named.contains(*folder) || !self.parts.contains(*folder);
         let (top, others): (Vec<&PathBuf>, Vec<&PathBuf>) = self.all.keys().partition(is_top);
-        let folders = top
-            .into_iter()
-            .map(|folder| (folder, true))
-            .chain(others.into_iter().map(|folder| (folder, false)));
-        for (folder, is_top) in folders {
-            if (is_top || !reached.contains(folder)) && !self.unused.contains(folder) {
+        for folder in top.into_iter().chain(others) {
+            if (is_top(&folder) || !reached.contains(folder)) && !self.unused.contains(folder) {
                 self.chosen.insert(folder.clone());
             }
             let mut next = vec![folder];
@@ -238,33 +205,22 @@ impl Kustomizations {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use crate::find::find;
-    use crate::model::input::Content;
+    use crate::model::input::{Content, Input};
+    use crate::tests::Directory;
 
     /// Returns the inputs that are not parts: files by name, folders to render with a slash.
     fn planned(files: &[(&str, &str)], paths: &[&str]) -> Vec<String> {
-        let folder = tempfile::tempdir().unwrap();
-        for (name, text) in files {
-            let file = folder.path().join(name);
-            fs::create_dir_all(file.parent().unwrap()).unwrap();
-            fs::write(file, text).unwrap();
-        }
-        let paths: Vec<_> = paths.iter().map(|path| folder.path().join(path)).collect();
-        let inputs = find(&paths, false, &|_| false)
-            .into_iter()
-            .filter(|input| !matches!(input.content, Content::Skipped(..)));
-        let name = |name: &str| name.replace(&format!("{}/", folder.path().display()), "");
-        inputs
-            .map(|input| {
-                name(&input.name)
-                    + if matches!(input.content, Content::Folder(..)) {
-                        "/"
-                    } else {
-                        ""
-                    }
-            })
+        let folder = Directory::new(files);
+        let paths: Vec<_> = paths.iter().map(|path| folder.root.join(path)).collect();
+        let name = |input: &Input| match input.content {
+            Content::Skipped(..) => None,
+            Content::Folder(..) => Some(folder.name(&input.name) + "/"),
+            _ => Some(folder.name(&input.name)),
+        };
+        find(&paths, false, &|_| false)
+            .iter()
+            .filter_map(name)
             .collect()
     }
 

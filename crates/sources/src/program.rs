@@ -185,11 +185,9 @@ fn reason(errors: &str) -> Option<String> {
     let cause = calls.filter(|other| other.starts_with("  ")).last();
     let with_cause = cause.map(|cause| format!("{line}: {}", cause.trim()));
     let line = if line.ends_with(':') {
-        list.as_str()
-    } else if let Some(with_cause) = &with_cause {
-        with_cause
+        &list
     } else {
-        line
+        with_cause.as_deref().unwrap_or(line)
     };
     // kubectl writes some errors as log entries.
     let text = line
@@ -284,10 +282,10 @@ mod tests {
     #[test]
     fn a_program_gives_its_output_or_its_error() {
         let run = |script: &str| {
-            let scratch = tempfile::tempdir().unwrap();
+            let (scratch, arguments) = (tempfile::tempdir().unwrap(), arguments(&[&"-c", &script]));
             run(
-                Path::new("/bin/sh"),
-                &arguments(&[&"-c", &script]),
+                "/bin/sh".as_ref(),
+                &arguments,
                 scratch.path(),
                 &Secrets::default,
             )

@@ -407,7 +407,7 @@ fn problems_are_bounded() {
     let many = "a: {b: 1, b: 2}\n---\n".repeat(10_000);
     let (problems, documents) = read(many.as_bytes());
     assert_eq!((problems.len(), documents), (MAX_PROBLEMS + 1, 10_000));
-    assert!(problems[MAX_PROBLEMS].contains("more problems follow"));
+    assert!(problems[MAX_PROBLEMS].contains("more errors follow"));
     let within = "b: 1\n".repeat(50_000);
     let started = Instant::now();
     assert_eq!(read(within.as_bytes()).0.len(), MAX_PROBLEMS + 1);

@@ -12,9 +12,11 @@ use tar::Archive;
 use workload::quote::Quote;
 
 use crate::helm::version::{is_exact, order, satisfies};
+use crate::model::json::text_of;
+use crate::model::paths::entries;
 
 /// The most bytes that are read from a packed chart.
-const SIZE: u64 = 64 << 20;
+pub(crate) const SIZE: u64 = 64 << 20;
 
 /// The file with the schema of a chart's values.
 const SCHEMA: &str = "values.schema.json";
@@ -44,15 +46,19 @@ impl fmt::Display for ChartName {
 }
 
 impl ChartName {
-    /// Returns the chart at an address in a registry, such as `oci://example.com/charts/zk`.
-    pub(crate) fn in_registry(address: &str, version: &str) -> Self {
-        let address = address.trim_end_matches('/');
-        let (repository, name) = address.rsplit_once('/').unwrap_or(("", address));
+    pub(crate) fn new(repository: &str, name: &str, version: &str) -> Self {
         Self {
             repository: repository.to_owned(),
             name: name.to_owned(),
             version: version.to_owned(),
         }
+    }
+
+    /// Returns the chart at an address in a registry, such as `oci://example.com/charts/zk`.
+    pub(crate) fn in_registry(address: &str, version: &str) -> Self {
+        let address = address.trim_end_matches('/');
+        let (repository, name) = address.rsplit_once('/').unwrap_or(("", address));
+        Self::new(repository, name, version)
     }
 
     /// Returns the chart with this name in a chart repository. In a registry, the name can begin with a path.
@@ -61,11 +67,7 @@ impl ChartName {
         if address.starts_with("oci://") {
             return Self::in_registry(&format!("{address}/{name}"), version);
         }
-        Self {
-            repository: address.to_owned(),
-            name: name.to_owned(),
-            version: version.to_owned(),
-        }
+        Self::new(address, name, version)
     }
 
     /// Returns the end of its address in a registry, `@sha256:…`, if it has a digest.
@@ -164,45 +166,31 @@ impl Charts {
         });
         // The input does not always say which repository a chart is from.
         let anywhere = || {
-            let folders = fs::read_dir(&self.0)
-                .ok()?
-                .flatten()
-                .map(|entry| entry.path())
-                .filter(|path| path.is_dir());
+            let folders = entries(&self.0).into_iter();
             let found = folders.filter_map(|folder| best(&folder, wanted));
             found.max_by_key(|packed| (packed.is_wanted, order(&packed.version)))
         };
-        by_hand.or(own).or_else(|| {
-            if wanted.repository.contains("://") {
-                None
-            } else {
-                anywhere()
-            }
-        })
+        match by_hand.or(own) {
+            None if !wanted.repository.contains("://") => anywhere(),
+            found => found,
+        }
     }
 }
 
 /// Returns the wanted version of a chart in one folder, or else the newest one.
 fn best(folder: &Path, wanted: &ChartName) -> Option<Packed> {
-    let files = fs::read_dir(folder)
-        .ok()?
-        .flatten()
-        .map(|entry| entry.path());
-    let charts = files.filter_map(|file| {
-        let name = file
-            .file_name()?
-            .to_str()?
-            .strip_suffix(".tgz")?
-            .strip_prefix(&wanted.name)?;
-        let version = name.strip_prefix('-')?.to_owned();
+    let range = wanted.version.split('@').next().unwrap_or_default();
+    let charts = entries(folder).into_iter().filter_map(|file| {
+        let stem = file.file_name()?.to_str()?.strip_suffix(".tgz")?;
+        let version = stem
+            .strip_prefix(&wanted.name)?
+            .strip_prefix('-')?
+            .to_owned();
         let is_version = version
             .trim_start_matches('v')
             .starts_with(|first: char| first.is_ascii_digit());
         is_version.then(|| Packed {
-            is_wanted: satisfies(
-                &version,
-                wanted.version.split('@').next().unwrap_or_default(),
-            ),
+            is_wanted: satisfies(&version, range),
             is_assumed: false,
             file,
             version,
@@ -218,35 +206,30 @@ pub(crate) fn extract(file: &Path, folder: &Path) -> io::Result<PathBuf> {
     Ok(chart.ok_or(io::ErrorKind::NotFound)??.path())
 }
 
+/// Calls `visit` with each file in the first `size` bytes of a packed chart, and with its path in the chart.
+pub(crate) fn each_file(packed: impl Read, size: u64, mut visit: impl FnMut(&str, &mut dyn Read)) {
+    let mut archive = Archive::new(GzDecoder::new(packed).take(size));
+    let entries = archive.entries().into_iter().flatten();
+    // Helm reports a broken archive.
+    for mut entry in entries.map_while(Result::ok) {
+        let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
+        // The first directory is the name of the chart.
+        if let Some((_, path)) = path.split_once(['/', '\\']) {
+            visit(path, &mut entry);
+        }
+    }
+}
+
 /// Returns the text files of a packed chart, by their path in it.
 pub(crate) fn unpack(file: &Path) -> HashMap<String, String> {
+    const ENDINGS: [&str; 4] = [".yaml", ".yml", ".tpl", SCHEMA];
     let mut files = HashMap::new();
-    let Ok(file) = File::open(file) else {
-        return files;
-    };
-    let mut archive = Archive::new(GzDecoder::new(file).take(SIZE));
-    // Helm reports a broken archive.
-    for mut entry in archive
-        .entries()
-        .into_iter()
-        .flatten()
-        .map_while(Result::ok)
-    {
-        let Some(path) = entry
-            .path()
-            .ok()
-            .and_then(|path| Some(path.to_str()?.split_once('/')?.1.to_owned()))
-        else {
-            continue;
-        };
-        let mut text = String::new();
-        if [".yaml", ".yml", ".tpl", SCHEMA]
-            .iter()
-            .any(|ending| path.ends_with(ending))
-            && entry.read_to_string(&mut text).is_ok()
-        {
-            files.insert(path, text);
-        }
+    if let Ok(file) = File::open(file) {
+        each_file(file, SIZE, |path, content| {
+            if ENDINGS.iter().any(|ending| path.ends_with(ending)) {
+                files.extend(io::read_to_string(content).map(|text| (path.to_owned(), text)));
+            }
+        });
     }
     files
 }
@@ -256,16 +239,13 @@ pub(crate) fn has_remote_schema(files: &HashMap<String, String>) -> bool {
     // A schema with its own content can have megabytes.
     let short = files.get(SCHEMA).filter(|text| text.len() < 4096);
     let schema = short.and_then(|text| serde_json::from_str::<Value>(text).ok());
-    schema.is_some_and(|schema| {
-        schema["$ref"]
-            .as_str()
-            .is_some_and(|address| address.starts_with("http"))
-    })
+    schema.is_some_and(|schema| text_of(&schema, "$ref").starts_with("http"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::Directory;
 
     #[test]
     fn a_schema_can_be_only_an_address() {
@@ -280,44 +260,23 @@ mod tests {
 
     #[test]
     fn the_wanted_version_comes_before_the_newest() {
-        let folder = tempfile::tempdir().unwrap();
-        let charts = Charts(folder.path().to_owned());
-        fs::create_dir(folder.path().join("charts.example.com-a")).unwrap();
-        for file in [
+        let (old, new, own) = (
             "zk-1.9.0.tgz",
             "zk-1.10.0.tgz",
-            "zk-tools-3.0.0.tgz",
             "charts.example.com-a/zk-1.9.0.tgz",
+        );
+        let folder = Directory::new(&[old, new, own, "zk-tools-3.0.0.tgz"].map(|file| (file, "")));
+        for (repository, version, file, is_wanted) in [
+            ("", "1.9.0", old, true),
+            ("", "", new, true),
+            ("", "2.0.0", new, false),
+            ("https://charts.example.com/a/", "1.9.x", own, true),
+            ("https://charts.example.com/a/", "1.10.0", new, true),
         ] {
-            fs::write(folder.path().join(file), "").unwrap();
+            let wanted = ChartName::new(repository, "zk", version);
+            let found = Charts(folder.root.clone()).find(&wanted).unwrap();
+            assert_eq!(found.file, folder.root.join(file), "{wanted}");
+            assert_eq!(found.is_wanted, is_wanted, "{wanted}");
         }
-        let find = |repository: &str, version: &str| {
-            let wanted = ChartName {
-                repository: repository.to_owned(),
-                name: "zk".to_owned(),
-                version: version.to_owned(),
-            };
-            let found = charts.find(&wanted).unwrap();
-            (
-                found
-                    .file
-                    .strip_prefix(folder.path())
-                    .unwrap()
-                    .display()
-                    .to_string(),
-                found.is_wanted,
-            )
-        };
-        assert_eq!(find("", "1.9.0"), ("zk-1.9.0.tgz".to_owned(), true));
-        assert_eq!(find("", ""), ("zk-1.10.0.tgz".to_owned(), true));
-        assert_eq!(find("", "2.0.0"), ("zk-1.10.0.tgz".to_owned(), false));
-        assert_eq!(
-            find("https://charts.example.com/a/", "1.9.x"),
-            ("charts.example.com-a/zk-1.9.0.tgz".to_owned(), true)
-        );
-        assert_eq!(
-            find("https://charts.example.com/a/", "1.10.0"),
-            ("zk-1.10.0.tgz".to_owned(), true)
-        );
     }
 }

@@ -6,17 +6,13 @@ use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
-use flate2::read::GzDecoder;
 use manifest::Source;
 use serde_json::Value;
-use tar::Archive;
 use walkdir::WalkDir;
 
+use crate::helm::charts::{SIZE, each_file};
 use crate::helm::template;
-use crate::model::unsaved;
-
-/// The most bytes that are read from one chart, with all its dependencies.
-const SIZE: u64 = 64 << 20;
+use crate::model::{json, unsaved};
 
 /// The most charts inside each other.
 const DEPTH: usize = 8;
@@ -88,20 +84,13 @@ impl ChartContents {
 
     /// Returns the mapping in one of its YAML or JSON files, or `Null`.
     pub fn parse(&self, file: &str) -> Value {
-        let text = self.files.get(file).map_or("", String::as_str);
-        let first = manifest::parse("", text.as_bytes())
-            .documents
-            .into_iter()
-            .next();
-        first.map(|document| document.value).unwrap_or_default()
+        self.files.get(file).map(json::first).unwrap_or_default()
     }
 
     /// Returns the text of a template. `path` is as Helm names it: `charts/keeper/templates/set.yaml`.
     pub(crate) fn template(&self, path: &str) -> Option<&str> {
-        match path
-            .strip_prefix("charts/")
-            .and_then(|rest| rest.split_once('/'))
-        {
+        let inside = path.strip_prefix("charts/");
+        match inside.and_then(|rest| rest.split_once('/')) {
             Some((key, path)) => self.dependencies.get(key)?.template(path),
             None => self.files.get(path).map(String::as_str),
         }
@@ -135,15 +124,13 @@ fn read_folder(folder: &Path, room: &mut u64) -> Files {
 }
 
 fn unpack(packed: impl Read, room: &mut u64) -> Files {
-    let mut archive = Archive::new(GzDecoder::new(packed).take(*room));
-    let entries = archive.entries().into_iter().flatten();
-    let read = |entry: tar::Entry<'_, _>| {
-        // The first folder is the name of the chart.
-        let path = entry.path().ok()?.to_str()?.split_once('/')?.1.to_owned();
-        let path = Some(path).filter(|path| is_wanted(path))?;
-        Some((path, take(entry, room)?))
-    };
-    entries.map_while(Result::ok).filter_map(read).collect()
+    let mut files = Files::new();
+    each_file(packed, *room, |path, content| {
+        if is_wanted(path) {
+            files.extend(take(content, room).map(|bytes| (path.to_owned(), bytes)));
+        }
+    });
+    files
 }
 
 /// Reads at most `room` bytes, and takes them from it.

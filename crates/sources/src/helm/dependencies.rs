@@ -8,6 +8,7 @@ use walkdir::WalkDir;
 
 use crate::helm::charts::{ChartName, Charts};
 use crate::model::json::{list, read, text, texts};
+use crate::model::paths::{entries, real};
 use crate::model::unsaved;
 
 /// The name of the file that makes a folder a chart.
@@ -61,10 +62,8 @@ impl Dependency {
 
 /// Returns the dependencies of the chart in a folder.
 pub(crate) fn of(folder: &Path) -> Vec<Dependency> {
-    let entries = fs::read_dir(folder.join("charts")).into_iter().flatten();
-    let mut paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    paths.sort();
-    let vendored: Vec<Dependency> = paths.into_iter().filter_map(vendored).collect();
+    let paths = entries(&folder.join("charts")).into_iter();
+    let vendored: Vec<Dependency> = paths.filter_map(vendored).collect();
 
     let mut all = Vec::new();
     for (file, lock) in LISTS {
@@ -112,10 +111,7 @@ fn vendored(path: PathBuf) -> Option<Dependency> {
     };
 
     Some(Dependency {
-        chart: ChartName {
-            name,
-            ..ChartName::default()
-        },
+        chart: ChartName::new("", &name, ""),
         declared: Value::Null,
         packed: path.is_file().then(|| path.clone()),
         folder: path.is_dir().then_some(path),
@@ -133,11 +129,8 @@ fn locked(declared: &Value, lock: &Value) -> ChartName {
         .filter_map(|locked| text(locked, "/version"))
         .find(|version| crate::helm::version::satisfies(version, field("/version")));
 
-    ChartName {
-        repository: field("/repository").to_owned(),
-        name: field("/name").to_owned(),
-        version: version.unwrap_or(field("/version")).to_owned(),
-    }
+    let version = version.unwrap_or(field("/version"));
+    ChartName::new(field("/repository"), field("/name"), version)
 }
 
 /// Returns the dependencies of the chart that do not lie in its folder `charts`.
@@ -179,7 +172,7 @@ pub(crate) fn wanted(folder: &Path, charts: &Charts) -> Vec<ChartName> {
 /// # Errors
 /// A dependency that is nowhere.
 pub(crate) fn complete(folder: &Path, copy: &Path, charts: &Charts) -> Result<PathBuf, ChartName> {
-    let source = fs::canonicalize(folder).unwrap_or_else(|_| folder.to_owned());
+    let source = real(folder);
     if missing(&source).is_empty() && !unsaved::is_in(&source) {
         return Ok(source);
     }
@@ -189,11 +182,8 @@ pub(crate) fn complete(folder: &Path, copy: &Path, charts: &Charts) -> Result<Pa
 
 /// Copies the files of a chart. Helm follows links, and reports a file that is missing.
 pub(crate) fn copy_files(folder: &Path, copy: &Path) {
-    for entry in WalkDir::new(folder)
-        .follow_links(true)
-        .into_iter()
-        .flatten()
-    {
+    let entries = WalkDir::new(folder).follow_links(true);
+    for entry in entries.into_iter().flatten() {
         let target = copy.join(entry.path().strip_prefix(folder).unwrap_or(entry.path()));
         let _: Result<(), _> = match entry.file_type() {
             kind if kind.is_dir() => fs::create_dir_all(&target),
@@ -252,48 +242,39 @@ fn accept(copy: &Path, name: &str, version: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::Directory;
 
     #[test]
     fn dependencies_in_other_folders_are_copied_into_the_chart() {
-        let folder = tempfile::tempdir().unwrap();
-        let write = |file: &str, text: &str| {
-            let file = folder.path().join(file);
-            fs::create_dir_all(file.parent().unwrap()).unwrap();
-            fs::write(file, text).unwrap();
+        let folder = Directory::new(&[("app/charts/etcd-1.0.0.tgz", "")]);
+        let depend = |chart: &str, list: &str| {
+            folder.write(
+                &format!("{chart}/{FILE}"),
+                &format!("dependencies: [{list}]"),
+            );
         };
-        write(
-            "app/Chart.yaml",
-            "dependencies: [{ name: tools, repository: 'file://../tools' }, { name: etcd }]",
+        depend(
+            "app",
+            "{ name: tools, repository: 'file://../tools' }, { name: etcd }",
         );
-        write("app/charts/etcd-1.0.0.tgz", "");
-        write(
-            "tools/Chart.yaml",
-            "dependencies: [{ name: common, repository: 'file://../common' }]",
-        );
-        write("common/Chart.yaml", "name: common");
-        let copy = folder.path().join("copy");
-        let charts = Charts(folder.path().join("packed"));
-        let gather = || {
-            gather(&folder.path().join("app"), &copy, &charts, 0).map_err(|missing| missing.name)
-        };
+        depend("tools", "{ name: common, repository: 'file://../common' }");
+        depend("common", "");
+        let [app, copy, packed] = ["app", "copy", "packed"].map(|name| folder.root.join(name));
+        let charts = Charts(packed);
+        let gather = || gather(&app, &copy, &charts, 0).map_err(|missing| missing.name);
+        let common = copy.join("charts/tools/charts/common");
         assert_eq!(gather(), Ok(()));
-        assert!(copy.join("charts/tools/charts/common/Chart.yaml").is_file());
+        assert!(common.join(FILE).is_file());
         assert!(copy.join("charts/etcd-1.0.0.tgz").is_file());
-        write(
-            "common/Chart.yaml",
-            "dependencies: [{ name: remote, repository: 'https://charts.example.com' }]",
+        depend(
+            "common",
+            "{ name: remote, repository: 'https://a.example' }",
         );
         assert_eq!(gather(), Err("remote".to_owned()));
-        write("packed/remote-1.0.0.tgz", "");
+        folder.write("packed/remote-1.0.0.tgz", "");
         assert_eq!(gather(), Ok(()));
-        assert!(
-            copy.join("charts/tools/charts/common/charts/remote-1.0.0.tgz")
-                .is_file()
-        );
-        write(
-            "common/Chart.yaml",
-            "dependencies: [{ name: app, repository: 'file://../app' }]",
-        );
+        assert!(common.join("charts/remote-1.0.0.tgz").is_file());
+        depend("common", "{ name: app, repository: 'file://../app' }");
         assert!(gather().is_err(), "a circle ends");
     }
 }

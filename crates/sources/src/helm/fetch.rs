@@ -10,7 +10,7 @@ use workload::quote::Quote;
 use crate::helm::charts::{ChartName, unpack};
 use crate::helm::dependencies::FILE;
 use crate::helm::version::is_any;
-use crate::model::json::{parse, text};
+use crate::model::json::{first, text};
 use crate::program::on_path;
 
 /// Downloads a chart into the folder of its repository below `charts`.
@@ -71,10 +71,8 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
     // Helm names the file after the tag or the digest, if it gets one.
     for file in fs::read_dir(download.path())? {
         let file = file?.path();
-        let content = unpack(&file).remove(FILE).and_then(|text| parse(&text));
-        let version = content
-            .as_ref()
-            .and_then(|content| text(content, "/version"));
+        let content = unpack(&file).get(FILE).map(first).unwrap_or_default();
+        let version = text(&content, "/version");
         let version = version.filter(|version| !version.contains(['/', '\\']));
         let version = version.context("the download is no chart")?;
         fs::rename(&file, folder.join(format!("{name}-{version}.tgz")))?;
@@ -84,18 +82,11 @@ pub fn fetch(chart: &ChartName, charts: &Path) -> Result<PathBuf> {
 
 /// Returns whether an address is that of a registry on this machine.
 fn is_local_registry(address: &str) -> bool {
-    let host = address
-        .strip_prefix("oci://")
-        .and_then(|rest| rest.split('/').next())
-        .unwrap_or_default();
-    let host = host
-        .rsplit_once(':')
-        .map_or(host, |(host, _)| host)
-        .trim_matches(['[', ']']);
-    host == "localhost"
-        || host
-            .parse::<std::net::IpAddr>()
-            .is_ok_and(|address| address.is_loopback())
+    let path = address.strip_prefix("oci://").unwrap_or_default();
+    let host = path.split('/').next().unwrap_or_default();
+    let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
+    let address = host.trim_matches(['[', ']']).parse::<std::net::IpAddr>();
+    host == "localhost" || address.is_ok_and(|address| address.is_loopback())
 }
 
 #[cfg(test)]

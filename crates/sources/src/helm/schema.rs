@@ -4,13 +4,10 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use flate2::read::GzDecoder;
 use serde_json::Value;
-use tar::Archive;
 use walkdir::WalkDir;
 
-/// The most bytes that are read from a packed chart.
-const SIZE: u64 = 64 << 20;
+use crate::helm::charts::{SIZE, each_file};
 
 /// The most packed charts inside each other.
 const DEPTH: usize = 8;
@@ -32,43 +29,31 @@ fn is_in_file(name: &Path, file: &mut dyn Read, depth: usize) -> bool {
     if name.extension().is_none_or(|ending| ending != "tgz") {
         return false;
     }
-    let mut archive = Archive::new(GzDecoder::new(file).take(SIZE));
-    let mut entries = archive
-        .entries()
-        .into_iter()
-        .flatten()
-        .map_while(Result::ok);
-    depth == DEPTH
-        || entries.any(|mut entry| {
-            let name = entry.path().unwrap_or_default().into_owned();
-            is_in_file(&name, &mut entry, depth + 1)
-        })
+    let mut is_outside = depth == DEPTH;
+    each_file(file, SIZE, |path, content| {
+        is_outside = is_outside || is_in_file(Path::new(path), content, depth + 1);
+    });
+    is_outside
 }
 
 fn is_in_schema(schema: &Value) -> bool {
+    let is_in_field = |(name, value): (&String, &Value)| match (&**name, value.as_str()) {
+        ("$ref" | "$dynamicRef" | "$recursiveRef", Some(target)) => !target.starts_with('#'),
+        // Helm has the schemas of the drafts.
+        ("$schema", Some(draft)) => draft.split('/').nth(2) != Some("json-schema.org"),
+        _ => is_in_schema(value),
+    };
     match schema {
         Value::Array(items) => items.iter().any(is_in_schema),
-        Value::Object(fields) => {
-            fields
-                .iter()
-                .any(|(name, value)| match (&**name, value.as_str()) {
-                    ("$ref" | "$dynamicRef" | "$recursiveRef", Some(target)) => {
-                        !target.starts_with('#')
-                    }
-                    // Helm has the schemas of the drafts.
-                    ("$schema", Some(draft)) => draft.split('/').nth(2) != Some("json-schema.org"),
-                    _ => is_in_schema(value),
-                })
-        }
+        Value::Object(fields) => fields.iter().any(is_in_field),
         _ => false,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use super::*;
+    use crate::tests::Directory;
 
     #[test]
     fn only_a_reference_to_another_document_points_outside() {
@@ -83,11 +68,8 @@ mod tests {
                 false,
             ),
         ] {
-            let chart = tempfile::tempdir().unwrap();
-            let dependency = chart.path().join("charts/a");
-            fs::create_dir_all(&dependency).unwrap();
-            fs::write(dependency.join("values.schema.json"), schema).unwrap();
-            assert_eq!(points_outside(chart.path()), is_outside, "{schema}");
+            let chart = Directory::new(&[("charts/a/values.schema.json", schema)]);
+            assert_eq!(points_outside(&chart.root), is_outside, "{schema}");
         }
     }
 }

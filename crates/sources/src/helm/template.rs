@@ -1,6 +1,5 @@
 //! Renders Helm charts, and finds the line of the template that writes a field of the result.
 
-use std::collections::HashMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,15 +13,13 @@ use crate::helm::capabilities::{as_in_cluster, served};
 use crate::helm::charts::{Charts, extract};
 use crate::helm::dependencies;
 use crate::helm::schema;
-use crate::model::json::{is_set, plain, read, texts};
-use crate::model::object::Object;
-use crate::model::paths::{name_of, normal};
-use crate::model::place::Place;
+use crate::model::json::{is_set, name, plain, read, text_of, texts};
+use crate::model::paths::entries;
 use crate::model::reason::{Cause, Reason};
 use crate::program::network;
 use crate::program::secrets::Secrets;
 use crate::program::{arguments, on_path, run};
-use crate::read::rendered::{RenderedFrom, Spot};
+use crate::read::rendered::Spot;
 
 pub(crate) use crate::helm::dependencies::FILE;
 
@@ -55,6 +52,8 @@ pub(crate) struct HelmOptions {
     pub(crate) skips_hooks: bool,
     /// Whether the values take the place of the chart's `values.yaml`.
     pub(crate) replaces_defaults: bool,
+    /// The files of the chart that Helm does not get, by their paths in it.
+    pub(crate) left_out: Vec<PathBuf>,
     /// Whether values can be placeholders for parameters that are not known.
     pub(crate) has_placeholders: bool,
 }
@@ -110,11 +109,10 @@ pub(crate) fn run_helm(
 ) -> Result<Vec<u8>, String> {
     let helm = on_path("helm").ok_or_else(|| NO_HELM.to_owned())?;
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
-    let chart = if options.replaces_defaults {
-        without_defaults(chart, &scratch.path().join("chart")).map_err(|error| error.to_string())?
-    } else {
-        chart.to_owned()
-    };
+    let defaults = options.replaces_defaults.then(|| "values.yaml".into());
+    let left_out = Vec::from_iter(options.left_out.iter().cloned().chain(defaults));
+    let chart = without(chart, &left_out, &scratch.path().join("chart"))
+        .map_err(|error| error.to_string())?;
 
     let mut arguments = arguments(&[&"template", &release, &chart, &"--include-crds"]);
     arguments.extend(options.arguments().into_iter().map(OsString::from));
@@ -163,18 +161,21 @@ fn values_in(arguments: &[OsString]) -> Secrets {
     secrets
 }
 
-/// Copies a chart, packed or not, into a folder, and leaves out its `values.yaml`. Returns the copy.
-fn without_defaults(chart: &Path, folder: &Path) -> io::Result<PathBuf> {
-    let copy = if chart.is_dir() {
+/// Returns a chart, packed or not, without some of its files. If it needs a copy for that, it writes one to `folder`.
+fn without(chart: &Path, files: &[PathBuf], folder: &Path) -> io::Result<PathBuf> {
+    let copy = if files.is_empty() {
+        chart.to_owned()
+    } else if chart.is_dir() {
         dependencies::copy_files(chart, folder);
         folder.to_owned()
     } else {
         extract(chart, folder)?
     };
-    match fs::remove_file(copy.join("values.yaml")) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-        _ => Ok(copy),
-    }
+    let files = files.iter().map(|file| copy.join(file));
+    files
+        .filter(|it| it.exists())
+        .try_for_each(fs::remove_file)?;
+    Ok(copy)
 }
 
 const NO_HELM: &str = "helm is not on the PATH; install it";
@@ -186,56 +187,60 @@ pub(crate) fn require_helm() -> Result<(), Reason> {
         .ok_or_else(|| Reason::new(Cause::NoProgram, NO_HELM))
 }
 
-/// Renders the chart in a folder with its default values. Returns the text and the templates.
+/// A chart that was rendered without the values of a release.
+#[derive(Default)]
+pub(crate) struct WithDefaults {
+    pub(crate) text: Vec<u8>,
+    /// The name of the release that it was rendered for.
+    pub(crate) release: String,
+    /// The text of the values that it was rendered with, if the defaults are not enough.
+    pub(crate) test_values: Option<Vec<u8>>,
+}
+
+/// Renders the chart in a folder with its default values.
 pub(crate) fn template(
     folder: &Path,
     charts: &Charts,
     api_versions: &[String],
-) -> Result<(Vec<u8>, Templates), Reason> {
+) -> Result<WithDefaults, Reason> {
     let chart = read(&folder.join(FILE));
-    let text = |key: &str| chart.get(key).and_then(Value::as_str);
-    let mut templates = Templates::new(folder);
-    if text("type") == Some("library") {
-        return Ok((Vec::new(), templates));
+    if chart["type"] == "library" {
+        return Ok(WithDefaults::default());
     }
     let given = folder.display();
     let not = |reason: String| Reason::from(reason).with_command(&format!("helm template {given}"));
     let copy = tempfile::tempdir().map_err(|error| not(format!("it cannot be copied: {error}")))?;
     let source = dependencies::complete(folder, copy.path(), charts).map_err(|missing| {
-        let reason = format!(
-            "the dependency {missing} is not in {}",
-            folder.join("charts").display()
+        let charts = folder.join("charts");
+        let text = format!(
+            "the dependency {missing} is not in {}; to get it, run `quorate fetch {given}`",
+            charts.display()
         );
-        Reason::new(
-            Cause::MissingChart,
-            format!("{reason}; to get it, run `quorate fetch {given}`"),
-        )
+        Reason::new(Cause::MissingChart, text)
     })?;
     require_helm()?;
     let options = HelmOptions::default().serving(api_versions);
     // Many charts name their objects after the release alone if it has the chart's name.
-    let name = text("name")
-        .filter(|name| is_release(name))
-        .unwrap_or("release-name");
-    name.clone_into(&mut templates.release);
-    // Some charts need values. Those of the chart's own tests do.
-    let error = match run_helm(&source, name, &options, &[]) {
-        Ok(text) => return Ok((text, templates)),
-        Err(error) => error,
+    let name = chart["name"].as_str().filter(|name| is_release(name));
+    let name = name.unwrap_or("release-name");
+    let render = |values: Option<&PathBuf>| {
+        let more = values.map(|file| arguments(&[&"--values", file]));
+        run_helm(&source, name, &options, &more.unwrap_or_default()).map(|text| WithDefaults {
+            text,
+            release: name.to_owned(),
+            test_values: values.and_then(|file| fs::read(file).ok()),
+        })
     };
-    let render = |values: &PathBuf| {
-        templates.test_values = fs::read(values).ok();
-        run_helm(&source, name, &options, &["--values".into(), values.into()]).ok()
-    };
-    match test_values(&source).iter().find_map(render) {
-        Some(text) => Ok((text, templates)),
-        None => Err(Reason::helm_fails(
-            &error,
-            format!(
-                "`helm template {given}` fails: {error}; if it needs values, run `helm template {given} --values FILE | quorate check -`"
-            ),
-        )),
-    }
+    render(None).or_else(|error| {
+        // Some charts need values. Those of the chart's own tests (`ct install`) do.
+        let mut files = entries(&source.join("ci"));
+        files.retain(|file| file.to_string_lossy().ends_with("-values.yaml"));
+        let text = format!(
+            "`helm template {given}` fails: {error}; if it needs values, run `helm template {given} --values FILE | quorate check -`"
+        );
+        let tested = files.iter().find_map(|file| render(Some(file)).ok());
+        tested.ok_or_else(|| Reason::helm_fails(&error, text))
+    })
 }
 
 /// Returns whether Helm accepts the name for a release.
@@ -244,24 +249,9 @@ pub(crate) fn is_release(name: &str) -> bool {
     let is_label = |label: &str| {
         label.starts_with(is_plain)
             && label.ends_with(is_plain)
-            && label
-                .chars()
-                .all(|letter| is_plain(letter) || letter == '-')
+            && label.chars().all(|it| is_plain(it) || it == '-')
     };
     name.len() <= 53 && name.split('.').all(is_label)
-}
-
-/// Returns the files of values with which the chart is tested (`ct install`), by name.
-fn test_values(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder.join("ci"))
-        .into_iter()
-        .flatten()
-        .filter_map(|entry| Some(entry.ok()?.path()));
-    let mut files: Vec<PathBuf> = entries
-        .filter(|file| file.to_string_lossy().ends_with("-values.yaml"))
-        .collect();
-    files.sort();
-    files
 }
 
 /// Returns whether an installed release lacks the object: it is a hook of `helm test`, of a removal or of a rollback, or
@@ -269,14 +259,12 @@ fn test_values(folder: &Path) -> Vec<PathBuf> {
 ///
 /// Source: <https://helm.sh/docs/topics/charts_hooks/#the-available-hooks>.
 pub(crate) fn is_never_installed(object: &Value) -> bool {
-    let hook = object
-        .pointer("/metadata/annotations/helm.sh~1hook")
-        .and_then(Value::as_str);
+    let annotations = &object["metadata"]["annotations"];
+    let hook = annotations["helm.sh/hook"].as_str();
     let installs =
         |hook: &str| hook.trim().ends_with("-install") || hook.trim().ends_with("-upgrade");
-    let policy = object["metadata"]["annotations"]["helm.sh/hook-delete-policy"].as_str();
     let is_deleted = object["kind"] == "PodDisruptionBudget"
-        && policy.is_some_and(|policy| policy.contains("hook-succeeded"));
+        && text_of(annotations, "helm.sh/hook-delete-policy").contains("hook-succeeded");
     hook.is_some_and(|hooks| is_deleted || !hooks.split(',').any(installs))
 }
 
@@ -291,63 +279,9 @@ pub(crate) fn template_path(document: &str) -> Option<&str> {
     Some(source.split_once('/')?.1)
 }
 
-/// The templates of a chart.
-pub(crate) struct Templates {
-    folder: PathBuf,
-    files: HashMap<String, Arc<Source>>,
-    /// The name of the release that they were rendered for.
-    pub(crate) release: String,
-    /// The text of the values that they were rendered with, if the defaults are not enough.
-    pub(crate) test_values: Option<Vec<u8>>,
-}
-
-impl Templates {
-    /// Returns the templates of the chart in a folder.
-    fn new(folder: &Path) -> Self {
-        Self {
-            folder: folder.to_owned(),
-            files: HashMap::new(),
-            release: String::new(),
-            test_values: None,
-        }
-    }
-
-    /// Returns the template that a document of the result comes from.
-    fn of(&mut self, document: &str) -> Option<Arc<Source>> {
-        let path = template_path(document)?;
-        let file = self.files.entry(path.to_owned()).or_insert_with(|| {
-            let file = normal(&dependencies::template_file(&self.folder, path));
-            // A packed dependency has no file for the template.
-            let text = fs::read_to_string(&file).unwrap_or_default();
-            Arc::new(Source::new(&name_of(&file), text.into()))
-        });
-        Some(Arc::clone(file))
-    }
-}
-
-impl RenderedFrom for Templates {
-    type File = Option<Arc<Source>>;
-
-    const IS_CHART: bool = true;
-
-    fn take_file(&mut self, object: &mut Value, document: &str) -> Option<Self::File> {
-        (!is_never_installed(object)).then(|| self.of(document))
-    }
-
-    fn place(&self, object: &Object, template: &Self::File, pointer: &str) -> Option<Place> {
-        Some(find(&object.value(), template.as_ref()?, pointer).place(object.input))
-    }
-}
-
 /// Returns the place in the template that most likely writes the field: the deepest key of the pointer that it has.
 pub(crate) fn find(object: &Value, template: &Arc<Source>, pointer: &str) -> Spot {
-    let text = |pointer: &str| {
-        object
-            .pointer(pointer)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-    };
-    let lines = lines(template.text(), text("/kind"), text("/metadata/name"));
+    let lines = lines(template.text(), text_of(object, "kind"), name(object));
     let mut block = &lines[..];
     let mut found = block
         .iter()
@@ -364,22 +298,14 @@ pub(crate) fn find(object: &Value, template: &Arc<Source>, pointer: &str) -> Spo
             .enumerate()
             .filter(|(_, line)| line.column == column);
         let child = if block[0].is_item() {
-            let name = object
-                .pointer(&pointer[..end])
-                .and_then(|item| item.get("name")?.as_str());
-            let items: Vec<_> = children.filter(|(_, line)| line.is_item()).collect();
-            let is_named = |(at, _): &&(usize, &Line)| {
-                name.is_some_and(|name| {
-                    block
-                        .get(at + 1)
-                        .is_some_and(|line| line.text == format!("name: {name}"))
-                })
+            let item = object.pointer(&pointer[..end]);
+            let name = item.and_then(|item| Some(format!("name: {}", item["name"].as_str()?)));
+            let mut items = children.filter(|(_, line)| line.is_item());
+            let is_named = |(at, _): &(usize, &Line)| {
+                name.is_some() && block.get(at + 1).map(|line| line.text) == name.as_deref()
             };
-            items
-                .iter()
-                .find(is_named)
-                .or_else(|| items.get(token.parse::<usize>().ok()?))
-                .copied()
+            let named = items.clone().find(is_named);
+            named.or_else(|| items.nth(token.parse().ok()?))
         } else {
             let key = token.replace("~1", "/").replace("~0", "~") + ":";
             children.find(|(_, line)| line.text.starts_with(&key))
@@ -392,19 +318,13 @@ pub(crate) fn find(object: &Value, template: &Arc<Source>, pointer: &str) -> Spo
             other.column > line.column
                 || other.column == line.column && other.is_item() && !line.is_item()
         };
-        block = &rest[..rest
-            .iter()
-            .position(|other| !is_inside(other))
-            .unwrap_or(rest.len())];
+        block = &rest[..rest.iter().take_while(|other| is_inside(other)).count()];
     }
     let location = found.map_or(Location { line: 1, column: 1 }, |line| Location {
         line: line.number,
         column: line.column,
     });
-    Spot {
-        location,
-        source: Arc::clone(template),
-    }
+    Spot::new(template, location)
 }
 
 /// A line of a template that has YAML. One with `- key:` counts twice: as an item, and as the key in it.
@@ -432,42 +352,25 @@ fn lines<'a>(template: &'a str, kind: &str, name: &str) -> Vec<Line<'a>> {
         let Some(document) = documents.last_mut() else {
             continue;
         };
-        if text.is_empty()
-            || text.starts_with("{{")
-            || text.starts_with('#')
-            || text.starts_with("---")
-        {
+        if text.is_empty() || ["{{", "#", "---"].iter().any(|it| text.starts_with(it)) {
             continue;
         }
-        let column = |text: &str| u32::try_from(whole.len() - text.len() + 1).unwrap_or(1);
+        let line = |rest: &str, text: &'a str| Line {
+            number,
+            column: u32::try_from(whole.len() - rest.len() + 1).unwrap_or(1),
+            text,
+        };
         while let Some(rest) = text.strip_prefix("- ") {
-            document.push(Line {
-                number,
-                column: column(text),
-                text: "",
-            });
+            document.push(line(text, ""));
             text = rest.trim_start_matches(' ');
         }
-        document.push(Line {
-            number,
-            column: column(text),
-            text: text.trim_end(),
-        });
+        document.push(line(text, text.trim_end()));
     }
     let (kind, name) = (format!("kind: {kind}"), format!("name: {name}"));
-    let is_of_kind = |document: &Vec<Line>| {
-        document
-            .iter()
-            .any(|line| line.column == 1 && line.text == kind)
-    };
-    let has_name = |document: &Vec<Line>| {
-        document
-            .iter()
-            .any(|line| line.column == 3 && line.text == name)
-    };
-    let named = documents
-        .iter()
-        .position(|document| is_of_kind(document) && has_name(document));
+    let has = |lines: &[Line], start| lines.iter().any(|line| (line.column, line.text) == start);
+    let is_of_kind = |document: &Vec<Line>| has(document, (1, &*kind));
+    let is_named = |document: &Vec<Line>| is_of_kind(document) && has(document, (3, &*name));
+    let named = documents.iter().position(is_named);
     match named.or_else(|| documents.iter().position(is_of_kind)) {
         Some(position) => documents.swap_remove(position),
         None => documents.into_iter().flatten().collect(),
@@ -537,15 +440,7 @@ spec:
         let hook = |hook: &str| {
             is_never_installed(&json!({ "metadata": { "annotations": { "helm.sh/hook": hook } } }))
         };
-        assert_eq!(
-            [
-                "test",
-                "pre-delete",
-                "post-install, test-success",
-                "pre-install"
-            ]
-            .map(hook),
-            [true, true, false, false]
-        );
+        assert!(hook("test") && hook("pre-delete"));
+        assert!(!hook("post-install, test-success") && !hook("pre-install"));
     }
 }

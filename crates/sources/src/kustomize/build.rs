@@ -3,7 +3,6 @@
 use std::path::Path;
 use std::{fs, io};
 
-use manifest::Location;
 use serde_json::{Value, json};
 
 use crate::helm::charts::{ChartName, Charts};
@@ -12,10 +11,11 @@ use crate::kustomize::inflate::{self, Failure, below};
 use crate::kustomize::origin::BuiltFrom;
 use crate::kustomize::{built_in, partial};
 use crate::model::input::Input;
+use crate::model::json;
 use crate::model::loaded::Loaded;
 use crate::model::note::Problem;
 use crate::model::object::KindFilter;
-use crate::model::paths::relative;
+use crate::model::paths::{real, relative};
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 use crate::model::unsaved;
@@ -37,18 +37,9 @@ pub struct RenderOptions {
 
 /// Builds and reads the kustomization in a folder, for the input at `position` of all inputs.
 ///
+/// It may read all files below `root`, or else those of its repository.
 /// If the whole cannot be built, the result says so, and has the parts that can.
 pub(crate) fn load(
-    position: usize,
-    input: &Input,
-    folder: &Path,
-    options: &RenderOptions,
-) -> Loaded {
-    load_below(position, input, folder, None, options)
-}
-
-/// Does the same as [`load`] for a kustomization that may read all files below `root`, as its deployer allows.
-pub(crate) fn load_below(
     position: usize,
     input: &Input,
     folder: &Path,
@@ -81,26 +72,13 @@ fn mistake(position: usize, input: &Input, given: &Path, reason: &Reason) -> Opt
         let text = unsaved::read_to_string(&layer.file).unwrap_or_default();
         has_template |= manifest::is_template(&text);
         let errors = manifest::parse_each("", text.as_bytes(), drop).into_iter();
-        problems.extend(errors.map(
-            |manifest::Problem {
-                 line,
-                 column,
-                 message,
-                 ..
-             }| Problem {
-                place: Some(
-                    Place::whole(position, shown(&layer.file, given)).at(Location { line, column }),
-                ),
-                message,
-            },
-        ));
+        let file = Place::whole(position, shown(&layer.file, given));
+        problems.extend(errors.map(|error| Problem::in_syntax(&file, error)));
     }
     // Such as a misspelt field.
     if reason.text.contains("invalid Kustomization") {
-        problems.push(Problem {
-            place: Some(Place::whole(position, input.name.as_str())),
-            message: reason.text.clone(),
-        });
+        let place = Place::whole(position, input.name.as_str());
+        problems.push(Problem::at(place, &reason.text));
     }
     problems.into_iter().next().filter(|_| !has_template)
 }
@@ -112,12 +90,8 @@ pub(crate) type Built = (Vec<u8>, BuiltFrom);
 fn build(given: &Path, root: Option<&Path>, options: &RenderOptions) -> Result<Built, Reason> {
     let folder = fs::canonicalize(given).map_err(|error| unreadable(given, &error))?;
     let top = Kustomization::read(&folder).ok_or("it is no kustomization")?;
-    build_from(
-        given,
-        top,
-        root.unwrap_or_else(|| repository(&folder)),
-        options,
-    )
+    let root = root.unwrap_or_else(|| repository(&folder));
+    build_from(given, top, root, options)
 }
 
 /// Builds a kustomization, which a deployer may have edited. It may read all files below `root`.
@@ -134,10 +108,7 @@ pub(crate) fn build_from(
     if let Some(reason) = layers.iter().find_map(|layer| layer.missing(given)) {
         if reason.cause == Cause::MissingFile {
             let advice = "if a script creates it, run that script first";
-            return Err(Reason::new(
-                reason.cause,
-                format!("{}; {advice}", reason.text),
-            ));
+            return reason.cause.fail(format!("{}; {advice}", reason.text));
         }
         let has_charts = layers.iter().any(|layer| !layer.charts().is_empty());
         let flag = if has_charts { "--enable-helm " } else { "" };
@@ -151,10 +122,8 @@ pub(crate) fn build_from(
     if let Some(text) =
         built_in::build_from(&layers[0], reads_all, &folder, options.custom_resources)
     {
-        return Ok((
-            text,
-            BuiltFrom::new(given, &folder, folder.clone(), &layers),
-        ));
+        let sources = BuiltFrom::new(given, &folder, folder.clone(), &layers);
+        return Ok((text, sources));
     }
     let mut files = layers
         .iter()
@@ -190,13 +159,8 @@ fn run_around(
     } else {
         "resources"
     };
-    run_kustomize(
-        around,
-        json!({ key: [relative(around, folder)] }),
-        reads_all,
-        &|| secrets_in(layers),
-    )
-    .map_err(|error| {
+    let kustomization = json!({ key: [relative(around, folder)] });
+    run_kustomize(around, kustomization, reads_all, &|| secrets_in(layers)).map_err(|error| {
         if error == NO_PROGRAM {
             Reason::new(Cause::NoProgram, error)
         } else if top.is_component() {
@@ -217,13 +181,11 @@ fn secrets_in(layers: &[Kustomization]) -> Secrets {
         secrets.add_object(layer.value());
         for file in layer.files() {
             let text = unsaved::read_to_string(file).unwrap_or_default();
-            let documents = manifest::parse("", text.as_bytes()).documents;
-            if documents.iter().all(|it| it.value.get("kind").is_none()) {
+            let objects = json::all(&text);
+            if objects.iter().all(|object| object.get("kind").is_none()) {
                 secrets.add_text(&text);
             }
-            for document in documents {
-                secrets.add_object(&document.value);
-            }
+            secrets.add_object(&objects.into());
         }
     }
     secrets
@@ -247,18 +209,12 @@ fn build_copy(
 
     let scratch = tempfile::tempdir().map_err(|error| unreadable(given, &error))?;
     let around = fs::canonicalize(scratch.path()).map_err(|error| unreadable(given, &error))?;
-    let inflated = inflate::copy(
-        layers,
-        &around,
-        root,
-        &options.charts,
-        &options.api_versions,
-        is_partial,
-    );
+    let (charts, api_versions) = (&options.charts, &options.api_versions);
+    let inflated = inflate::copy(layers, &around, root, charts, api_versions, is_partial);
     let inflated = inflated.map_err(|failure| match failure {
         Failure::Missing(chart) => {
             let text = format!(
-                "the chart {chart} is not in the folder of charts; to get it, run `quorate fetch {}`",
+                "the chart {chart} is not in the chart directory; to get it, run `quorate fetch {}`",
                 given.display()
             );
             Reason::new(Cause::MissingChart, text)
@@ -272,24 +228,21 @@ fn build_copy(
         None => run_around(&around, &copy, layers, true, given)?,
     };
     let file_system = folder.ancestors().last().unwrap_or(folder).to_owned();
-    let sources = BuiltFrom::new(given, folder, file_system, layers).partial(is_partial);
+    let mut sources = BuiltFrom::new(given, folder, file_system, layers);
+    sources.is_partial = is_partial;
     Ok((text, sources.with_charts(inflated)))
 }
 
 /// Returns the charts that the kustomization in a folder renders, and that are not in the folder of charts.
 pub(crate) fn wanted(folder: &Path, charts: &Charts) -> Vec<ChartName> {
-    let layers = fs::canonicalize(folder)
-        .map(|folder| layers(&folder))
-        .unwrap_or_default();
-    let of = |layer: &Kustomization| -> Vec<ChartName> {
-        let charts = layer
-            .charts()
-            .into_iter()
-            .filter(|chart| layer.local_chart(chart).is_none());
-        charts.map(|chart| inflate::named(&chart)).collect()
-    };
-    let wanted = layers.iter().flat_map(of);
-    wanted.filter(|chart| !charts.has(chart)).collect()
+    let mut wanted = Vec::new();
+    for layer in layers(&real(folder)) {
+        let mut own = layer.charts();
+        own.retain(|chart| layer.local_chart(chart).is_none());
+        wanted.extend(own.iter().map(inflate::named));
+    }
+    wanted.retain(|chart| !charts.has(chart));
+    wanted
 }
 
 /// Builds the parts of a kustomization that can be built although the whole cannot.
@@ -302,8 +255,9 @@ fn build_partly(given: &Path, root: Option<&Path>, options: &RenderOptions) -> O
     let has_all_workloads = partial::lacks_only_secrets(&layers);
     partial::remove_obstacles(&mut layers)?;
     let root = root.unwrap_or_else(|| repository(&folder));
-    let (text, files) = build_copy(given, &layers, root, options, true).ok()?;
-    Some((text, files.partial(!has_all_workloads)))
+    let (text, mut files) = build_copy(given, &layers, root, options, true).ok()?;
+    files.is_partial = !has_all_workloads;
+    Some((text, files))
 }
 
 /// Returns whether all files that a kustomization names lie in its own folder.

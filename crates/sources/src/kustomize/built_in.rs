@@ -4,14 +4,14 @@ use std::collections::HashSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cluster::resources::{Resources, removed};
-use manifest::Document;
+use cluster::resources::removed;
 use serde_json::{Value, json};
 use workload::kind::{pod_paths, split_api_version};
 
 use crate::kustomize::file::{Kustomization, ORIGIN};
 use crate::kustomize::generate;
 use crate::kustomize::transform::{self, Resource};
+use crate::model::json::{first, is_namespaced, mapping, text_of};
 use crate::model::object::KindFilter;
 use crate::model::unsaved;
 
@@ -58,12 +58,8 @@ pub(crate) fn build(
     root: &Path,
     custom_resources: KindFilter,
 ) -> Option<Vec<u8>> {
-    build_from(
-        &Kustomization::read(folder)?,
-        reads_all,
-        root,
-        custom_resources,
-    )
+    let top = Kustomization::read(folder)?;
+    build_from(&top, reads_all, root, custom_resources)
 }
 
 /// Returns the same as [`build`], for a kustomization that a deployer may have edited.
@@ -77,37 +73,17 @@ pub(crate) fn build_from(
     objects.add(top, top.is_component(), reads_all, DEPTH)?;
     let mut seen = HashSet::new();
     let mut text = Vec::new();
-    for (
-        Resource {
-            value: mut object, ..
-        },
-        file,
-    ) in objects.all
-    {
-        let field = |pointer: &str| {
-            object
-                .pointer(pointer)
-                .and_then(Value::as_str)
-                .map(str::to_owned)
-        };
+    for (resource, file) in objects.all {
+        let mut object = resource.value;
+        let field = |pointer: &str| Some(object.pointer(pointer)?.as_str()?.to_owned());
+        let (name, namespace) = (field("/metadata/name")?, field("/metadata/namespace"));
         // Kustomize refuses a second object of the same name.
-        if !seen.insert((
-            field("/kind")?,
-            field("/metadata/namespace"),
-            field("/metadata/name")?,
-        )) {
+        if !seen.insert((field("/kind")?, namespace, name)) {
             return None;
         }
-        let metadata = object.get_mut("metadata")?.as_object_mut()?;
-        let annotations = metadata.entry("annotations").or_insert_with(|| json!({}));
-        if annotations.is_null() {
-            *annotations = json!({});
-        }
-        let origin =
-            json!({ "path": file.strip_prefix(root).unwrap_or(&file).to_str()? }).to_string();
-        annotations
-            .as_object_mut()?
-            .insert(ORIGIN.to_owned(), origin.into());
+        let origin = json!({ "path": file.strip_prefix(root).unwrap_or(&file).to_str()? });
+        let annotations = mapping(&mut object, ["metadata", "annotations"])?;
+        annotations.insert(ORIGIN.to_owned(), origin.to_string().into());
         text.extend_from_slice(b"---\n");
         serde_json::to_writer(&mut text, &object).ok()?;
         text.push(b'\n');
@@ -144,47 +120,35 @@ impl Objects {
         if !reads_all && kustomization.parts().iter().any(is_elsewhere) {
             return None;
         }
-        if !kustomization
-            .list("configurations")
-            .iter()
-            .all(|file| only_names_references(folder, file))
-        {
+        let mut configurations = kustomization.list("configurations").iter();
+        if !configurations.all(|file| only_names_references(folder, file)) {
             return None;
         }
-        let mut own = Self::new(self.custom_resources);
         for resource in kustomization.list("resources") {
             let path = fs::canonicalize(folder.join(resource.as_str()?)).ok()?;
             if path.is_dir() {
                 // The changes of one base are not for the objects of another.
                 let mut base = Self::new(self.custom_resources);
                 base.add(&Kustomization::read(&path)?, false, reads_all, depth - 1)?;
-                own.all.append(&mut base.all);
+                self.all.append(&mut base.all);
             } else if reads_all || path.starts_with(folder) {
-                own.all.extend(read(&path)?);
+                self.all.extend(read(&path)?);
             } else {
                 return None;
             }
         }
-        self.all.append(&mut own.all);
         for (key, kind) in [
             ("configMapGenerator", "ConfigMap"),
             ("secretGenerator", "Secret"),
         ] {
             for item in kustomization.list(key) {
-                self.generate(
-                    generate::object(kind, folder, item)?,
-                    item,
-                    &kustomization.file,
-                )?;
+                let object = generate::object(kind, folder, item)?;
+                self.generate(object, item, &kustomization.file)?;
             }
         }
         for component in kustomization.list("components") {
-            self.add(
-                &Kustomization::read(&fs::canonicalize(folder.join(component.as_str()?)).ok()?)?,
-                true,
-                reads_all,
-                depth - 1,
-            )?;
+            let path = fs::canonicalize(folder.join(component.as_str()?)).ok()?;
+            self.add(&Kustomization::read(&path)?, true, reads_all, depth - 1)?;
         }
         self.change(folder, kustomization)
     }
@@ -192,32 +156,18 @@ impl Objects {
     /// Adds a `ConfigMap` or a `Secret`, or changes that of another kustomization.
     fn generate(&mut self, new: Value, item: &Value, file: &Path) -> Option<()> {
         let key = generate::data_field(new["kind"].as_str()?);
-        let behavior = item
-            .get("behavior")
-            .and_then(Value::as_str)
-            .unwrap_or("create");
+        let behavior = item["behavior"].as_str().unwrap_or("create");
         if behavior == "create" {
             self.all.push((Resource::new(new), file.to_owned()));
             return Some(());
         }
-        let (old, _) = self
-            .all
-            .iter_mut()
-            .find(|(object, _)| object.is_named(&new))?;
-        let data = old
-            .value
-            .as_object_mut()?
-            .entry(key)
-            .or_insert_with(|| json!({}));
+        let mut objects = self.all.iter_mut().map(|(object, _)| object);
+        let old = objects.find(|object| object.is_named(&new))?;
+        let data = mapping(&mut old.value, [key])?;
         if behavior == "replace" {
-            *data = json!({});
+            data.clear();
         }
-        data.as_object_mut()?.extend(
-            new.get(key)
-                .and_then(Value::as_object)
-                .cloned()
-                .unwrap_or_default(),
-        );
+        data.extend(new[key].as_object().cloned().unwrap_or_default());
         Some(())
     }
 
@@ -225,30 +175,20 @@ impl Objects {
     ///
     /// Source: `configureBuiltinTransformers` in `api/internal/target/kusttarget_configplugin.go`.
     fn change(&mut self, folder: &Path, kustomization: &Kustomization) -> Option<()> {
-        let field = |key: &str| {
-            kustomization
-                .value()
-                .get(key)
-                .filter(|value| !value.is_null())
-        };
-        for item in ["patchesStrategicMerge", "patches"]
-            .iter()
-            .flat_map(|key| kustomization.list(key))
-        {
+        let field = |key: &str| Some(&kustomization.value()[key]).filter(|it| !it.is_null());
+        let patches = ["patchesStrategicMerge", "patches"].map(|key| kustomization.list(key));
+        for item in patches.into_iter().flatten() {
             self.patch(folder, item)?;
         }
         if let Some(namespace) = field("namespace").filter(|name| **name != "") {
-            let resources = Resources::built_in();
             for (object, _) in &mut self.all {
-                set_namespace(&resources, &mut object.value, namespace.as_str()?)?;
+                set_namespace(&mut object.value, namespace.as_str()?)?;
                 object.remember_namespace();
             }
         }
         // Kustomize also changes all references to the names.
-        if ["namePrefix", "nameSuffix"]
-            .iter()
-            .any(|key| field(key).is_some_and(|affix| affix != ""))
-        {
+        let is_set = |key: &str| field(key).is_some_and(|affix| affix != "");
+        if is_set("namePrefix") || is_set("nameSuffix") {
             self.each(|_| None)?;
         }
         for item in kustomization.list("labels") {
@@ -264,10 +204,8 @@ impl Objects {
             self.patch(folder, item)?;
         }
         for item in kustomization.list("replicas") {
-            transform::replicas(
-                item,
-                self.all.iter_mut().map(|(object, _)| &mut object.value),
-            )?;
+            let objects = self.all.iter_mut().map(|(object, _)| &mut object.value);
+            transform::replicas(item, objects)?;
         }
         for item in kustomization.list("images") {
             self.each(|object| transform::image(item, object))?;
@@ -333,19 +271,9 @@ fn only_names_references(folder: &Path, file: &Value) -> bool {
     let text = file
         .as_str()
         .and_then(|file| unsaved::read(folder.join(file)).ok());
-    let configuration =
-        text.and_then(|text| manifest::parse("", &text).documents.into_iter().next());
-    configuration
-        .and_then(|document| {
-            Some(
-                document
-                    .value
-                    .as_object()?
-                    .keys()
-                    .all(|key| key == "nameReference"),
-            )
-        })
-        .unwrap_or(false)
+    let configuration = text.map(first).unwrap_or_default();
+    let fields = configuration.as_object();
+    fields.is_some_and(|fields| fields.keys().all(|key| key == "nameReference"))
 }
 
 /// Returns the objects in a file. `None`: kustomize may refuse or change one.
@@ -353,57 +281,42 @@ fn read(file: &Path) -> Option<Vec<(Resource, PathBuf)>> {
     let text = unsaved::read_to_string(file)
         .ok()
         .filter(|text| !transform::has_words_for_booleans(text))?;
-    let parsed = manifest::parse("", text.as_bytes());
-    let is_plain = |document: &Document| {
-        let annotations = document.value.pointer("/metadata/annotations");
-        let mut keys = annotations
-            .and_then(Value::as_object)
+    let objects = transform::plain_objects(&text)?;
+    let is_special = |object: &Value| {
+        let mut annotations = object["metadata"]["annotations"]
+            .as_object()
             .into_iter()
-            .flat_map(|fields| fields.keys());
-        document.duplicates.is_empty() && !keys.any(|key| key.contains("config.kubernetes.io/"))
+            .flatten();
+        annotations.any(|(key, _)| key.contains("config.kubernetes.io/"))
     };
-    let is_plain = parsed.problems.is_empty() && parsed.documents.iter().all(is_plain);
-    is_plain.then(|| {
-        parsed
-            .documents
-            .into_iter()
-            .map(|document| (Resource::new(document.value), file.to_owned()))
-            .collect()
-    })
+    let with_file = |object| (Resource::new(object), file.to_owned());
+    (!objects.iter().any(is_special)).then(|| objects.into_iter().map(with_file).collect())
 }
 
 /// Puts an object into a namespace.
 ///
 /// Source: `api/internal/konfig/builtinpluginconsts/namespace.go`. The other fields there are of no interest to the policies.
-fn set_namespace(resources: &Resources, object: &mut Value, namespace: &str) -> Option<()> {
-    let text = |key: &str| object.get(key).and_then(Value::as_str);
-    let (api_version, kind) = (text("apiVersion")?, text("kind")?);
+fn set_namespace(object: &mut Value, namespace: &str) -> Option<()> {
+    let (api_version, kind) = (object["apiVersion"].as_str()?, object["kind"].as_str()?);
     let is_namespace = (api_version, kind) == ("v1", "Namespace");
     let key = if is_namespace { "name" } else { "namespace" };
-    if is_namespace || resources.resolve(api_version, kind, true).namespaced {
-        object
-            .get_mut("metadata")?
-            .as_object_mut()?
-            .insert(key.to_owned(), namespace.into());
+    if is_namespace || is_namespaced(object) {
+        let metadata = object.get_mut("metadata")?.as_object_mut()?;
+        metadata.insert(key.to_owned(), namespace.into());
     }
     Some(())
 }
 
 /// Returns whether a rule may read the object, be it that it judges or looks it up.
 fn is_read(object: &Value, custom_resources: KindFilter) -> bool {
-    let is_looked_up = object
-        .get("apiVersion")
-        .is_some_and(|version| version == "v1")
-        && object
-            .get("kind")
-            .is_some_and(|kind| kind == "ConfigMap" || kind == "Service");
+    let is_looked_up =
+        object["apiVersion"] == "v1" && matches!(text_of(object, "kind"), "ConfigMap" | "Service");
     is_looked_up || is_judged(object, custom_resources)
 }
 
 /// Returns whether the fields of the object matter to a policy or to the list of systems.
 fn is_judged(object: &Value, custom_resources: KindFilter) -> bool {
-    let text = |key: &str| object.get(key).and_then(Value::as_str).unwrap_or_default();
-    let (api_version, kind) = (text("apiVersion"), text("kind"));
+    let (api_version, kind) = (text_of(object, "apiVersion"), text_of(object, "kind"));
     let Some((group, _)) = split_api_version(api_version) else {
         return true;
     };

@@ -16,10 +16,8 @@ pub(crate) fn write(kustomization: &mut Value, fields: &Value) {
                 // An image or a count takes the place of that with the same name.
                 let is_named = key == "images" || key == "replicas";
                 for item in more {
-                    match items
-                        .iter_mut()
-                        .find(|old| is_named && old["name"] == item["name"])
-                    {
+                    let is_same = |old: &&mut Value| is_named && old["name"] == item["name"];
+                    match items.iter_mut().find(is_same) {
                         Some(old) => old.clone_from(item),
                         None => items.push(item.clone()),
                     }

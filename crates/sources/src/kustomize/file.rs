@@ -8,7 +8,7 @@ use manifest::Document;
 use serde_json::{Value, json};
 
 use crate::helm::template;
-use crate::model::json::text;
+use crate::model::json::{self, text};
 use crate::model::paths::{absolute, relative};
 use crate::model::reason::{Cause, Reason};
 use crate::model::unsaved;
@@ -72,15 +72,18 @@ impl Kustomization {
         self.edited.as_ref().or(written).unwrap_or(&Value::Null)
     }
 
+    /// Returns the items of several lists.
+    pub(crate) fn lists(&self, keys: &'static [&str]) -> impl Iterator<Item = &Value> {
+        keys.iter().flat_map(|key| self.list(key))
+    }
+
     pub(crate) fn list(&self, key: &str) -> &[Value] {
         list(self.value(), key)
     }
 
     /// Returns whether it is a part that other kustomizations add to their own objects.
     pub(crate) fn is_component(&self) -> bool {
-        self.value()
-            .get("kind")
-            .is_some_and(|kind| kind == "Component")
+        self.value()["kind"] == "Component"
     }
 
     /// Returns the files and folders that it refers to, as written.
@@ -96,19 +99,12 @@ impl Kustomization {
             "validators",
             "patchesStrategicMerge",
         ];
-        let plain = PATHS
-            .iter()
-            .flat_map(|key| self.list(key))
-            .filter_map(Value::as_str);
-        let objects = ["patches", "patchesJson6902", "replacements"]
-            .into_iter()
-            .flat_map(|key| self.list(key));
-        let objects = objects
+        let plain = self.lists(&PATHS).filter_map(Value::as_str);
+        let objects = self
+            .lists(&["patches", "patchesJson6902", "replacements"])
             .chain(self.value().get("openapi"))
             .filter_map(|object| field(object, "path")?.as_str());
-        let generators = ["configMapGenerator", "secretGenerator"]
-            .into_iter()
-            .flat_map(|key| self.list(key));
+        let generators = self.lists(&["configMapGenerator", "secretGenerator"]);
         let inputs = generators.flat_map(generator_files);
         let values = self.list("helmCharts").iter().flat_map(chart_files);
         plain
@@ -121,34 +117,24 @@ impl Kustomization {
 
     /// Returns the existing files and folders that it refers to.
     pub(crate) fn parts(&self) -> Vec<PathBuf> {
-        let Some(folder) = self.file.parent() else {
-            return Vec::new();
-        };
-        self.references()
-            .into_iter()
-            .filter_map(|path| fs::canonicalize(folder.join(path)).ok())
+        let paths = self.references().into_iter();
+        paths
+            .flat_map(|path| fs::canonicalize(self.folder().join(path)))
             .collect()
     }
 
     /// Returns the files that it refers to.
     pub(crate) fn files(&self) -> Vec<PathBuf> {
-        let Some(folder) = self.file.parent() else {
-            return Vec::new();
-        };
         let of_plugins = self.files_of_plugins();
-        let names = self
-            .references()
-            .into_iter()
-            .chain(of_plugins.iter().map(String::as_str));
-        let files = names.map(|path| absolute(&folder.join(path)));
+        let mut names = self.references();
+        names.extend(of_plugins.iter().map(String::as_str));
+        let files = names.iter().map(|path| absolute(&self.folder().join(path)));
         files.filter(|file| file.is_file()).collect()
     }
 
     /// Returns the files that the configurations of its built-in plugins name.
     fn files_of_plugins(&self) -> Vec<String> {
-        let plugins = ["generators", "transformers"]
-            .iter()
-            .flat_map(|key| self.list(key));
+        let plugins = self.lists(&["generators", "transformers"]);
         let mut files = Vec::new();
         for plugin in plugins.flat_map(|plugin| self.generator(plugin)) {
             let lists = ["paths", "files", "envs", "additionalValuesFiles"]
@@ -171,41 +157,26 @@ impl Kustomization {
     /// Returns the Helm charts that it renders: those in `helmCharts`, and those that generators name.
     pub(crate) fn charts(&self) -> Vec<Value> {
         let generators = self
-            .list("generators")
-            .iter()
-            .flat_map(|generator| self.generator(generator));
-        let generators = generators.filter(|object| {
-            object
-                .get("kind")
-                .is_some_and(|kind| kind == HELM_GENERATOR)
-        });
-        self.list("helmCharts")
-            .iter()
-            .cloned()
-            .chain(generators)
-            .collect()
+            .lists(&["generators"])
+            .flat_map(|it| self.generator(it));
+        let generators = generators.filter(|object| object["kind"] == HELM_GENERATOR);
+        let charts = self.list("helmCharts").iter().cloned();
+        charts.chain(generators).collect()
     }
 
     /// Returns the objects of a generator or a transformer, which are in a file or inline.
     fn generator(&self, generator: &Value) -> Vec<Value> {
-        let documents = match generator.as_str() {
-            Some(text) if text.contains('\n') => manifest::parse("", text.as_bytes()).documents,
-            Some(file) => documents(&self.folder().join(file), ""),
+        match generator.as_str() {
+            Some(text) if text.contains('\n') => json::all(text),
+            Some(file) => json::all(unsaved::read(self.folder().join(file)).unwrap_or_default()),
             None => Vec::new(),
-        };
-        documents
-            .into_iter()
-            .map(|document| document.value)
-            .collect()
+        }
     }
 
     /// Returns its generators without those of charts and KSOPS. The latter decrypt Secrets, and Quorate needs none.
     pub(crate) fn generators(&self) -> Vec<&Value> {
-        let is_known = |object: &Value| {
-            object
-                .get("kind")
-                .is_some_and(|kind| kind == "ksops" || kind == HELM_GENERATOR)
-        };
+        let is_known =
+            |object: &Value| object["kind"] == "ksops" || object["kind"] == HELM_GENERATOR;
         let is_left = |generator: &&Value| {
             let objects = self.generator(generator);
             objects.is_empty() || !objects.iter().all(is_known)
@@ -220,10 +191,8 @@ impl Kustomization {
 
     /// Returns the folder of a chart that lies beside the kustomization.
     pub(crate) fn local_chart(&self, chart: &Value) -> Option<PathBuf> {
-        let home = self
-            .value()
-            .pointer("/helmGlobals/chartHome")
-            .and_then(Value::as_str)
+        let home = self.value()["helmGlobals"]["chartHome"]
+            .as_str()
             .unwrap_or("charts");
         let (home, name) = (self.folder().join(home), text(chart, "/name")?);
 
@@ -260,16 +229,11 @@ impl Kustomization {
 
     /// Returns the reason why a build would need a connection. `name` is the subject of its sentence.
     pub(crate) fn remote(&self, name: &str) -> Option<Reason> {
-        let of_plugins = self.files_of_plugins();
-        let addresses = of_plugins
-            .iter()
-            .map(String::as_str)
-            .filter(|path| path.contains("://"));
-        let path = self
-            .references()
-            .into_iter()
-            .chain(addresses)
-            .find(|path| is_remote(path))?;
+        let mut of_plugins = self.files_of_plugins();
+        of_plugins.retain(|path| path.contains("://"));
+        let mut paths = self.references();
+        paths.extend(of_plugins.iter().map(String::as_str));
+        let path = paths.into_iter().find(|path| is_remote(path))?;
         let text = format!("{name} refers to {path}, and Quorate opens no connection");
         Some(Reason::new(Cause::OtherRepository, text))
     }
@@ -382,17 +346,13 @@ pub(crate) fn obstacle(folder: &Path) -> Option<Reason> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::tests::Directory;
 
     #[test]
     fn what_needs_more_than_the_files_here_is_not_built() {
         let obstacle = |kustomization: &str| {
-            let folder = tempfile::tempdir().unwrap();
-            fs::write(folder.path().join(FILES[0]), kustomization).unwrap();
-            fs::create_dir_all(folder.path().join("github.com/o/r")).unwrap();
-            Kustomization::read(folder.path())
-                .unwrap()
-                .obstacle(folder.path())
-                .map(|reason| reason.text)
+            let folder = Directory::new(&[(FILES[0], kustomization), ("github.com/o/r/a", "")]);
+            obstacle(&folder.root).map(|reason| reason.text)
         };
         for remote in [
             "https://example.com/a.yaml",
@@ -406,27 +366,17 @@ mod tests {
                 "{reason}"
             );
         }
+        let ends = |kustomization, end| assert!(obstacle(kustomization).unwrap().ends_with(end));
         for kustomization in [
             "Patches: [{ Path: 'http://127.0.0.1/a' }]",
             "transformers: [\"kind: PatchTransformer\\npath: http://127.0.0.1/a\"]",
             "generators: [\"kind: ConfigMapGenerator\\nfiles: [a=http://127.0.0.1/a]\"]",
         ] {
-            assert!(
-                obstacle(kustomization)
-                    .unwrap()
-                    .ends_with("opens no connection")
-            );
+            ends(kustomization, "opens no connection");
         }
-        assert!(
-            obstacle("secretGenerator: [{ name: s, envs: [.env] }]")
-                .unwrap()
-                .ends_with(".env, which does not exist")
-        );
-        assert!(
-            obstacle("helmCharts: [{ name: zookeeper }]")
-                .unwrap()
-                .ends_with("renders Helm charts")
-        );
+        let secret = "secretGenerator: [{ name: s, envs: [.env] }]";
+        ends(secret, ".env, which does not exist");
+        ends("helmCharts: [{ name: zookeeper }]", "renders Helm charts");
         assert_eq!(
             obstacle("configMapGenerator: [{ name: c, files: [k=kustomization.yaml] }]"),
             None

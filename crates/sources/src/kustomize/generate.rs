@@ -2,10 +2,11 @@
 //!
 //! Their names have no hash, so the objects that use them need no change.
 
-use crate::model::unsaved;
 use std::path::Path;
 
 use serde_json::{Value, json};
+
+use crate::model::{json, unsaved};
 
 /// Returns the field in which an object of this kind has its entries as plain text.
 pub(crate) fn data_field(kind: &str) -> &'static str {
@@ -29,13 +30,8 @@ pub(crate) fn object(kind: &str, folder: &Path, item: &Value) -> Option<Value> {
     if let Some(namespace) = item.get("namespace").filter(|value| !value.is_null()) {
         object["metadata"]["namespace"] = namespace.clone();
     }
-    let list = |key: &str| {
-        item.get(key)
-            .and_then(Value::as_array)
-            .into_iter()
-            .flatten()
-    };
-    for env in list("envs").chain(item.get("env")) {
+    let list = |key: &str| json::list(item, key).iter();
+    for env in list("/envs").chain(item.get("env")) {
         let text = unsaved::read_to_string(folder.join(env.as_str()?)).ok()?;
         let lines = text
             .trim_start_matches('\u{feff}')
@@ -47,14 +43,14 @@ pub(crate) fn object(kind: &str, folder: &Path, item: &Value) -> Option<Value> {
             object[entries][key] = value.into();
         }
     }
-    for literal in list("literals") {
+    for literal in list("/literals") {
         let (key, value) = literal.as_str()?.split_once('=')?;
         let quoted = ['"', '\'']
             .iter()
             .find_map(|quote| value.strip_prefix(*quote)?.strip_suffix(*quote));
         object[entries][key] = quoted.unwrap_or(value).into();
     }
-    for file in list("files") {
+    for file in list("/files") {
         let file = file.as_str()?;
         let (key, path) = match file.split_once('=') {
             Some((key, path)) => (key, Path::new(path)),

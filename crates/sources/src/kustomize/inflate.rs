@@ -13,6 +13,7 @@ use crate::helm::dependencies;
 use crate::helm::template::{self, HelmOptions};
 use crate::kustomize::file::Kustomization;
 use crate::model::inflated::InflatedChart;
+use crate::model::json::{self, text_of, texts};
 use crate::model::reason::{Cause, Reason};
 use crate::model::unsaved;
 
@@ -73,15 +74,8 @@ pub(crate) fn copy(
         }
         let mut resources = layer.list("resources").to_vec();
         for (index, chart) in layer.charts().iter().enumerate() {
-            let text = match render(
-                &layers[0],
-                layer,
-                chart,
-                repository,
-                charts,
-                api_versions,
-                &mut inflated,
-            ) {
+            let (root, others) = (&layers[0], &mut inflated.others);
+            let text = match render(root, layer, chart, repository, charts, api_versions, others) {
                 Err(_) if is_partial => continue,
                 text => text?,
             };
@@ -96,9 +90,8 @@ pub(crate) fn copy(
                     namespace: namespace(&layers[0], layer, chart).map(str::to_owned),
                     text,
                 };
-                inflated
-                    .rendered
-                    .push((layer.file.with_file_name(&name), entry));
+                let file = layer.file.with_file_name(&name);
+                inflated.rendered.push((file, entry));
                 resources.push(json!(name));
             }
         }
@@ -127,18 +120,14 @@ fn render(
     repository: &Path,
     charts: &Charts,
     api_versions: &[String],
-    inflated: &mut Inflated,
+    other_charts: &mut Vec<String>,
 ) -> Result<Vec<u8>, Failure> {
-    let text = |key: &str| chart.get(key).and_then(Value::as_str).unwrap_or_default();
-    let scratch = tempfile::tempdir()?;
-    let folder = layer.file.parent().unwrap_or(repository);
-    let release = Some(text("releaseName"))
-        .filter(|name| !name.is_empty())
-        .unwrap_or("release-name");
+    let text = |key: &str| text_of(chart, key);
+    let (scratch, folder) = (tempfile::tempdir()?, layer.folder());
+    let release = json::text(chart, "/releaseName").unwrap_or("release-name");
     if !template::is_release(release) {
-        return Err(Failure::Other(
-            format!("`{release}` is no name for a release of Helm").into(),
-        ));
+        let text = format!("`{release}` is no name for a release of Helm");
+        return Err(Failure::Other(text.into()));
     }
     let source = if let Some(local) = local_chart(layer, chart, repository) {
         dependencies::complete(&local, &scratch.path().join("chart"), charts)
@@ -148,14 +137,10 @@ fn render(
         let packed = charts
             .find(&wanted)
             .ok_or_else(|| Failure::Missing(wanted.clone()))?;
-        inflated.others.extend(packed.doubt(&wanted));
+        other_charts.extend(packed.doubt(&wanted));
         packed.file
     };
-    let mut values: Vec<PathBuf> = Some(text("valuesFile"))
-        .filter(|name| !name.is_empty())
-        .map(|name| folder.join(name))
-        .into_iter()
-        .collect();
+    let mut values = Vec::from_iter(json::text(chart, "/valuesFile").map(|name| folder.join(name)));
     if let Some(inline) = chart.get("valuesInline") {
         let file = scratch.path().join("values.yaml");
         fs::write(&file, inline.to_string())?;
@@ -173,12 +158,7 @@ fn render(
             _ => values.push(file),
         }
     }
-    let more = chart
-        .get("additionalValuesFiles")
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten();
-    values.extend(more.filter_map(Value::as_str).map(|file| folder.join(file)));
+    values.extend(texts(chart, "/additionalValuesFiles").map(|file| folder.join(file)));
     let mut arguments: Vec<OsString> = Vec::new();
     // Otherwise the pods of tests are resources, and a patch may name them.
     if chart["skipTests"] == true {
@@ -198,10 +178,8 @@ fn render(
     }
     let options = HelmOptions::offline(chart).serving(api_versions);
     template::run_helm(&source, release, &options, &arguments).map_err(|error| {
-        let text = format!(
-            "`helm template` fails for the chart {}: {error}",
-            text("name")
-        );
+        let name = text("name");
+        let text = format!("`helm template` fails for the chart {name}: {error}");
         Failure::Other(Reason::new(Cause::HelmFails, text))
     })
 }
@@ -223,16 +201,6 @@ fn namespace<'a>(
 
 /// Returns the name of a chart in a repository.
 pub(crate) fn named(chart: &Value) -> ChartName {
-    let text = |key: &str| {
-        chart
-            .get(key)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-            .to_owned()
-    };
-    ChartName {
-        repository: text("repo"),
-        name: text("name"),
-        version: text("version"),
-    }
+    let text = |key: &str| text_of(chart, key);
+    ChartName::new(text("repo"), text("name"), text("version"))
 }

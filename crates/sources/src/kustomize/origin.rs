@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::kustomize::file::{Kustomization, ORIGIN, documents, shown};
 use crate::kustomize::inflate::Inflated;
 use crate::model::inflated::InflatedChart;
-use crate::model::json::list;
+use crate::model::json::{first, list, name, take_annotation};
 use crate::model::object::{Object, Written};
 use crate::model::paths::absolute;
 use crate::model::place::Place;
@@ -32,7 +32,7 @@ pub(crate) struct BuiltFrom {
     /// The rendered charts, each with the document that stands for its objects in `resources`.
     charts: Vec<(InflatedChart, Arc<Document>)>,
     /// Whether parts of the kustomization are missing.
-    is_partial: bool,
+    pub(crate) is_partial: bool,
     /// The ways in which the rendered charts may differ from the wanted ones.
     other_charts: Vec<String>,
 }
@@ -44,16 +44,12 @@ impl BuiltFrom {
         around: PathBuf,
         layers: &[Kustomization],
     ) -> Self {
-        let patches = layers
-            .iter()
-            .flat_map(|layer| patches(layer, given))
-            .collect();
-        let folder = shown(folder, given);
+        let patches = layers.iter().flat_map(|layer| patches(layer, given));
         Self {
             given: given.to_owned(),
-            folder,
+            folder: shown(folder, given),
             around,
-            patches,
+            patches: patches.collect(),
             resources: HashMap::new(),
             charts: Vec::new(),
             is_partial: false,
@@ -61,17 +57,11 @@ impl BuiltFrom {
         }
     }
 
-    /// Says whether parts of the kustomization are missing.
-    pub(crate) fn partial(self, is_partial: bool) -> Self {
-        Self { is_partial, ..self }
-    }
-
     /// Adds rendered charts. A person edits the kustomization that names them.
     pub(crate) fn with_charts(mut self, inflated: Inflated) -> Self {
         for (rendered, chart) in inflated.rendered {
             let file = &chart.kustomization;
-            let all = documents(file, &shown(file, &self.given)).into_iter();
-            let all: Vec<_> = all.map(Arc::new).collect();
+            let all = shared_documents(file, &self.given);
             self.charts
                 .extend(all.first().map(|first| (chart, Arc::clone(first))));
             self.resources.insert(rendered, all);
@@ -82,31 +72,15 @@ impl BuiltFrom {
 
     /// Removes the annotations of kustomize from an object, and returns the resource that it comes from.
     fn take_resource(&mut self, object: &mut Value) -> Option<Arc<Document>> {
-        let metadata = object.get_mut("metadata")?.as_object_mut()?;
-        let annotations = metadata.get_mut("annotations")?.as_object_mut()?;
-        let origin = annotations.remove(ORIGIN);
-        if annotations.is_empty() {
-            metadata.remove("annotations");
-        }
-        let origin = manifest::parse("", origin?.as_str()?.as_bytes())
-            .documents
-            .into_iter()
-            .next()?
-            .value;
+        let origin = first(take_annotation(object, ORIGIN)?.as_str()?);
         // Generated objects only have the file of the generator.
         let path = origin
             .get("path")
-            .or_else(|| origin.get("configuredIn"))?
+            .or(origin.get("configuredIn"))?
             .as_str()?;
         // The folder `around` is gone.
-        let file = absolute(&self.around.join(path));
-        let given = &self.given;
-        let documents = self.resources.entry(file).or_insert_with_key(|file| {
-            documents(file, &shown(file, given))
-                .into_iter()
-                .map(Arc::new)
-                .collect()
-        });
+        let known = self.resources.entry(absolute(&self.around.join(path)));
+        let documents = known.or_insert_with_key(|file| shared_documents(file, &self.given));
         let same = |document: &&Arc<Document>| document.value.get("kind") == object.get("kind");
         let (name, found) = (name(object), || documents.iter().filter(same));
         // Prefixes and suffixes may have changed the name.
@@ -125,27 +99,15 @@ impl BuiltFrom {
     fn find(&self, object: &Value, resource: Option<&Document>, pointer: &str) -> Option<Spot> {
         let mut best = resource.map(|resource| {
             // It is the kustomization, if a chart has rendered the object.
-            if let Some(field) = ["helmCharts", "generators"]
-                .iter()
-                .find(|field| resource.value.get(**field).is_some())
-            {
-                let source = Arc::clone(resource.place().source());
-                return (
-                    0,
-                    Spot {
-                        location: resource.locate(&format!("/{field}")),
-                        source,
-                    },
-                );
-            }
+            let is_set = |field: &&str| resource.value.pointer(field).is_some();
             let followed = follow(object, &resource.value, pointer);
-            let source = Arc::clone(resource.place().source());
+            let (depth, field) = match ["/helmCharts", "/generators"].into_iter().find(is_set) {
+                Some(field) => (0, field),
+                None => (followed.depth, &*followed.pointer),
+            };
             (
-                followed.depth,
-                Spot {
-                    location: resource.locate(&followed.pointer),
-                    source,
-                },
+                depth,
+                Spot::new(resource.place().source(), resource.locate(field)),
             )
         });
         let names = [
@@ -155,13 +117,13 @@ impl BuiltFrom {
         let depth = |best: &Option<(usize, Spot)>| best.as_ref().map(|(depth, _)| *depth);
         let mut is_patched = false;
         // Patches repeat these fields to name their object.
-        let is_identity = [
+        const IDENTITY: [&str; 4] = [
             "/apiVersion",
             "/kind",
             "/metadata/name",
             "/metadata/namespace",
-        ]
-        .contains(&pointer);
+        ];
+        let is_identity = IDENTITY.contains(&pointer);
         for patch in self.patches.iter().filter(|_| !is_identity) {
             let Some((found, is_whole, spot)) = patch.find(object, &names, pointer) else {
                 continue;
@@ -243,11 +205,9 @@ impl RenderedFrom for BuiltFrom {
     }
 }
 
-fn name(object: &Value) -> &str {
-    object
-        .pointer("/metadata/name")
-        .and_then(Value::as_str)
-        .unwrap_or_default()
+fn shared_documents(file: &Path, given: &Path) -> Vec<Arc<Document>> {
+    let documents = documents(file, &shown(file, given));
+    documents.into_iter().map(Arc::new).collect()
 }
 
 /// A change that a kustomization makes to resources.
@@ -264,13 +224,10 @@ struct Patch {
 
 /// Returns the patches of a kustomization, the last applied one first.
 fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
-    let Some(document) = &layer.document else {
+    let (Some(document), Ok(text)) = (&layer.document, unsaved::read_to_string(&layer.file)) else {
         return Vec::new();
     };
     let file = shown(&layer.file, given);
-    let Ok(text) = unsaved::read_to_string(&layer.file) else {
-        return Vec::new();
-    };
     let source = Arc::new(Source::new(&file, text.into()));
     let mut patches = Vec::new();
     let mut add = |target: Value, field: String, path: Option<&str>, text: Option<&str>| {
@@ -292,38 +249,23 @@ fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
             inside,
         });
     };
-    for (index, text) in list(&document.value, "/patchesStrategicMerge")
-        .iter()
-        .enumerate()
-    {
-        add(
-            Value::Null,
-            format!("/patchesStrategicMerge/{index}"),
-            text.as_str(),
-            text.as_str(),
-        );
+    let items = |field: &str| list(&document.value, field).iter().enumerate();
+    for (index, text) in items("/patchesStrategicMerge") {
+        let field = format!("/patchesStrategicMerge/{index}");
+        add(Value::Null, field, text.as_str(), text.as_str());
     }
-    for key in ["patches", "patchesJson6902"] {
-        for (index, patch) in list(&document.value, &format!("/{key}")).iter().enumerate() {
-            let text = |key: &str| patch.get(key).and_then(Value::as_str);
-            let target = patch.get("target").cloned().unwrap_or_default();
-            add(
-                target,
-                format!("/{key}/{index}/patch"),
-                text("path"),
-                text("patch"),
-            );
+    for key in ["/patches", "/patchesJson6902"] {
+        for (index, patch) in items(key) {
+            let (path, text) = (patch["path"].as_str(), patch["patch"].as_str());
+            let field = format!("{key}/{index}/patch");
+            add(patch["target"].clone(), field, path, text);
         }
     }
-    for (index, replicas) in list(&document.value, "/replicas").iter().enumerate() {
+    for (index, replicas) in items("/replicas") {
         // As a patch, so that it is found in the same way.
         let patch = json!({ "metadata": { "name": replicas.get("name") }, "spec": { "replicas": replicas.get("count") } });
-        add(
-            replicas.clone(),
-            format!("/replicas/{index}"),
-            None,
-            Some(&patch.to_string()),
-        );
+        let field = format!("/replicas/{index}");
+        add(replicas.clone(), field, None, Some(&patch.to_string()));
     }
     patches.reverse();
     patches
@@ -332,17 +274,13 @@ fn patches(layer: &Kustomization, given: &Path) -> Vec<Patch> {
 impl Patch {
     /// Returns how many steps of the pointer the patch has, whether it sets the whole field, and its place.
     fn find(&self, object: &Value, names: &[&str], pointer: &str) -> Option<(usize, bool, Spot)> {
-        let is_for = |patched: &Value, name: &Value| {
-            let text = |value: &Value, key: &str| {
-                value.get(key).and_then(Value::as_str).map(str::to_owned)
-            };
-            let kind = text(patched, "kind")
-                .is_none_or(|kind| object.get("kind").is_some_and(|own| *own == kind));
+        let is_for = |patched: &Value, metadata: &Value| {
+            let is_kind = |kind: &str| object["kind"] == kind;
             // A target may have a regular expression; the value decides then.
-            let named = |name: String| {
-                names.contains(&name.as_str()) || name.contains(['*', '.', '|', '[', '('])
-            };
-            kind && text(name, "name").is_none_or(named)
+            let is_named =
+                |name: &str| names.contains(&name) || name.contains(['*', '.', '|', '[', '(']);
+            patched["kind"].as_str().is_none_or(is_kind)
+                && metadata["name"].as_str().is_none_or(is_named)
         };
         if !is_for(&self.target, &self.target) {
             return None;
@@ -353,8 +291,7 @@ impl Patch {
             return Some((depth, is_whole, self.spot(location)));
         }
         self.objects.iter().find_map(|patch| {
-            let metadata = patch.value.get("metadata").unwrap_or(&Value::Null);
-            if self.target.is_null() && !is_for(&patch.value, metadata) {
+            if self.target.is_null() && !is_for(&patch.value, &patch.value["metadata"]) {
                 return None;
             }
             let followed = follow(object, &patch.value, pointer);
@@ -364,27 +301,17 @@ impl Patch {
             if is_whole && !is_equal && !followed.value.is_object() && !followed.value.is_array() {
                 return None;
             }
-            Some((
-                followed.depth,
-                is_whole && is_equal,
-                self.spot(patch.locate(&followed.pointer)),
-            ))
+            let spot = self.spot(patch.locate(&followed.pointer));
+            Some((followed.depth, is_whole && is_equal, spot))
         })
     }
 
     /// Returns the place in the file that a person edits.
     fn spot(&self, own: Location) -> Spot {
         let Some((source, field)) = &self.inside else {
-            return Spot {
-                location: own,
-                source: Arc::clone(&self.text),
-            };
+            return Spot::new(&self.text, own);
         };
-        let indent = |text: &str| {
-            text.chars()
-                .take_while(|character| *character == ' ')
-                .count()
-        };
+        let indent = |text: &str| text.len() - text.trim_start_matches(' ').len();
         let inner = self.text.line(own.line).unwrap_or_default();
         // The text of a block (`patch: |-`) begins in the line below its key. An item of a list is located at the text itself.
         let location = [field.line + own.line, field.line + own.line - 1]
@@ -399,11 +326,7 @@ impl Patch {
                     column: own.column + u32::try_from(deeper).ok()?,
                 })
             });
-        let location = location.unwrap_or(*field);
-        Spot {
-            location,
-            source: Arc::clone(source),
-        }
+        Spot::new(source, location.unwrap_or(*field))
     }
 }
 
@@ -425,18 +348,8 @@ pub(crate) fn operation(patch: &str, pointer: &str) -> Option<(usize, Location)>
     let (line, text, path) = paths
         .filter(|(.., path)| above(path))
         .max_by_key(|(.., path)| path.len())?;
-    let column = text
-        .chars()
-        .take_while(|character| " -".contains(*character))
-        .count()
-        + 1;
-    Some((
-        path.matches('/').count(),
-        Location {
-            line,
-            column: u32::try_from(column).ok()?,
-        },
-    ))
+    let column = u32::try_from(text.len() - text.trim_start_matches([' ', '-']).len() + 1).ok()?;
+    Some((path.matches('/').count(), Location { line, column }))
 }
 
 /// A field of a source that belongs to a field of the result.
@@ -476,22 +389,21 @@ pub(crate) fn follow<'a>(result: &Value, source: &'a Value, pointer: &str) -> Fo
 /// Returns the position of the item with the same name, or of the equal one. `None`: nothing tells them apart.
 fn position(items: &[Value], item: Option<&Value>) -> Option<usize> {
     let item = item?;
-    match item.get("name") {
-        // Behind the end, so that the search ends here.
-        Some(name) => Some(
-            items
-                .iter()
-                .position(|other| other.get("name") == Some(name))
-                .unwrap_or(items.len()),
-        ),
-        None => items.iter().position(|other| other == item),
-    }
+    let Some(name) = item.get("name") else {
+        return items.iter().position(|other| other == item);
+    };
+    let named = items
+        .iter()
+        .position(|other| other.get("name") == Some(name));
+    // Behind the end, so that the search ends here.
+    named.or(Some(items.len()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::kustomize::file::layers;
+    use crate::tests::Directory;
 
     const RESOURCE: &str = "apiVersion: apps/v1
 kind: StatefulSet
@@ -526,38 +438,21 @@ spec:
 
     /// Returns `file:line:column` of fields in [`BUILT`], for an overlay of these files.
     fn places<const N: usize>(overlay: &[(&str, &str)], pointers: [&str; N]) -> [String; N] {
-        let folder = tempfile::tempdir().unwrap();
-        let root = fs::canonicalize(folder.path()).unwrap();
         let files = [
             ("base/kustomization.yaml", "resources: [zk.yaml]"),
             ("base/zk.yaml", RESOURCE),
         ];
-        for (name, text) in files.iter().chain(overlay) {
-            let file = root.join(name);
-            fs::create_dir_all(file.parent().unwrap()).unwrap();
-            fs::write(file, text).unwrap();
-        }
-        let prod = root.join("prod");
-        let mut sources = BuiltFrom::new(&prod, &prod, root.join("around"), &layers(&prod));
-        let mut object = manifest::parse("", BUILT.as_bytes())
-            .documents
-            .remove(0)
-            .value;
+        let folder = Directory::new(&[&files, overlay].concat());
+        let (prod, around) = (folder.root.join("prod"), folder.root.join("around"));
+        let mut sources = BuiltFrom::new(&prod, &prod, around, &layers(&prod));
+        let mut object = first(BUILT);
         let resource = sources.take_resource(&mut object).unwrap();
-        assert_eq!(
-            object["metadata"],
-            json!({ "name": "prod-zk" }),
-            "the annotations are gone"
-        );
+        // The annotations are gone.
+        assert_eq!(object["metadata"], json!({ "name": "prod-zk" }));
         pointers.map(|pointer| {
-            let Spot { location, source } =
-                sources.find(&object, Some(&resource), pointer).unwrap();
-            let file = Path::new(source.name())
-                .strip_prefix(&root)
-                .unwrap()
-                .display()
-                .to_string();
-            format!("{file}:{}:{}", location.line, location.column)
+            let spot = sources.find(&object, Some(&resource), pointer).unwrap();
+            let Location { line, column } = spot.location;
+            format!("{}:{line}:{column}", folder.name(spot.source.name()))
         })
     }
 
@@ -598,23 +493,16 @@ spec:
     #[test]
     fn every_form_of_a_patch_is_read() {
         let place = |kustomization: &str| {
+            let list = "- op: replace\n  path: /spec/replicas\n  value: 5\n";
             let overlay = [
                 ("prod/kustomization.yaml", kustomization),
-                (
-                    "prod/list.yaml",
-                    "- op: replace\n  path: /spec/replicas\n  value: 5\n",
-                ),
+                ("prod/list.yaml", list),
             ];
-            let [place] = places(&overlay, ["/spec/replicas"]);
-            place
+            places(&overlay, ["/spec/replicas"]).concat()
         };
         let target = "target: { kind: StatefulSet, name: zk }";
-        assert_eq!(
-            place(&format!(
-                "resources: [../base]\npatches:\n- path: list.yaml\n  {target}\n"
-            )),
-            "prod/list.yaml:2:3"
-        );
+        let in_file = format!("resources: [../base]\npatches:\n- path: list.yaml\n  {target}\n");
+        assert_eq!(place(&in_file), "prod/list.yaml:2:3");
         let inline = "resources: [../base]\npatches:\n- patch: |-\n    - op: replace\n      path: /spec/replicas\n      value: 5\n";
         assert_eq!(
             place(&format!("{inline}  {target}\n")),

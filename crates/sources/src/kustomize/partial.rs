@@ -7,7 +7,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use crate::kustomize::file::{Kustomization, chart_files, generator_files, is_remote};
-use crate::model::json::{is_set, plain};
+use crate::model::json::{all, is_set, plain};
 use crate::model::paths::relative;
 use crate::model::unsaved;
 
@@ -115,8 +115,7 @@ fn absent_names(layers: &[Kustomization], field: &str) -> HashSet<String> {
 
 /// Returns the items of `patchesStrategicMerge` and `patches`, each with a target.
 fn patches(layer: &Kustomization) -> Option<Vec<Value>> {
-    let patches = ["patchesStrategicMerge", "patches"].iter();
-    let patches = patches.flat_map(|field| layer.list(field));
+    let patches = layer.lists(&["patchesStrategicMerge", "patches"]);
     let patches = patches.map(|patch| with_target(layer.folder(), patch));
     Some(patches.collect::<Option<Vec<_>>>()?.concat())
 }
@@ -145,14 +144,13 @@ fn with_target(folder: &Path, patch: &Value) -> Option<Vec<Value>> {
         },
     };
 
-    let documents = manifest::parse("", text.as_bytes()).documents.into_iter();
-    let patch = |document: manifest::Document| {
-        let (patch, metadata) = (&document.value, &document.value["metadata"]);
+    let patch = |patch: Value| {
+        let metadata = &patch["metadata"];
         let mut target = json!({ "kind": patch["kind"], "name": metadata["name"] });
         if is_set(&metadata["namespace"]) {
             target["namespace"] = metadata["namespace"].clone();
         }
         json!({ "patch": patch.to_string(), "target": target })
     };
-    Some(documents.map(patch).collect())
+    Some(all(text).into_iter().map(patch).collect())
 }

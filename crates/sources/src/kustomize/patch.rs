@@ -6,6 +6,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use crate::kustomize::file::{FILES, Kustomization, obstacle};
+use crate::model::json::{all, mapping, take_annotation};
 use crate::model::paths::relative;
 use crate::program::secrets::Secrets;
 use crate::program::{self, arguments, run};
@@ -31,10 +32,9 @@ pub(crate) fn patch(
     let mut text = String::new();
     for (position, object) in objects.iter().enumerate() {
         let mut object = object.clone();
-        if !object["metadata"]["annotations"].is_object() {
-            object["metadata"]["annotations"] = json!({});
-        }
-        object["metadata"]["annotations"][POSITION] = position.to_string().into();
+        let annotations = mapping(&mut object, ["metadata", "annotations"]);
+        let annotations = annotations.ok_or("the annotations of an object are not a mapping")?;
+        annotations.insert(POSITION.to_owned(), position.to_string().into());
         text.extend(["---\n", &object.to_string(), "\n"]);
     }
     let own = Kustomization {
@@ -46,8 +46,8 @@ pub(crate) fn patch(
     }
     let mut kustomization = fields.clone();
     kustomization["resources"] = json!(["objects.yaml"]);
-    for component in kustomization
-        .get_mut("components")
+    let components = kustomization.get_mut("components");
+    for component in components
         .and_then(Value::as_array_mut)
         .into_iter()
         .flatten()
@@ -78,23 +78,9 @@ pub(crate) fn patch(
         &around,
         &secrets,
     )?;
-    let mut changed = Vec::new();
-    for mut object in manifest::parse("", &result)
-        .documents
-        .into_iter()
-        .map(|document| document.value)
-    {
-        let annotations = object
-            .pointer_mut("/metadata/annotations")
-            .and_then(Value::as_object_mut);
-        let position = annotations.and_then(|annotations| {
-            let position = annotations.remove(POSITION)?.as_str()?.parse().ok();
-            Some((position, annotations.is_empty()))
-        });
-        if let (Some((_, true)), Some(metadata)) = (position, object["metadata"].as_object_mut()) {
-            metadata.remove("annotations");
-        }
-        changed.push((position.and_then(|(position, _)| position), object));
-    }
-    Ok(changed)
+    let with_position = |mut object: Value| {
+        let position = take_annotation(&mut object, POSITION);
+        (position.and_then(|it| it.as_str()?.parse().ok()), object)
+    };
+    Ok(all(result).into_iter().map(with_position).collect())
 }

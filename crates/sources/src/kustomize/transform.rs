@@ -2,13 +2,15 @@
 //!
 //! Each function returns `None` if only kustomize knows the result.
 
-use crate::model::unsaved;
 use std::path::Path;
 
 use json_patch::{AddOperation, Patch as JsonPatch, PatchOperation, ReplaceOperation};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 use workload::glob;
 use workload::kind::{pod_paths, split_api_version};
+
+use crate::model::json::{is_custom, mapping, name, text_of as text};
+use crate::model::unsaved;
 
 /// An object, with all namespaces that it had: patches can name it by each of them.
 pub(crate) struct Resource {
@@ -34,6 +36,7 @@ impl Resource {
     fn is_selected(&self, target: &Value) -> Option<bool> {
         let api_version = text(&self.value, "apiVersion");
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
+        let metadata = &self.value["metadata"];
         let is_equal = |(key, wanted): (&String, &Value)| {
             let own = match key.as_str() {
                 "group" => vec![group],
@@ -41,12 +44,8 @@ impl Resource {
                 "kind" => vec![text(&self.value, "kind")],
                 "name" => vec![name(&self.value)],
                 "namespace" => self.namespaces.iter().map(String::as_str).collect(),
-                "labelSelector" => {
-                    return has(self.value["metadata"].get("labels"), wanted.as_str()?);
-                }
-                "annotationSelector" => {
-                    return has(self.value["metadata"].get("annotations"), wanted.as_str()?);
-                }
+                "labelSelector" => return has(&metadata["labels"], wanted.as_str()?),
+                "annotationSelector" => return has(&metadata["annotations"], wanted.as_str()?),
                 _ => return None,
             };
             let expression = wanted.as_str()?;
@@ -76,20 +75,8 @@ impl Resource {
     }
 }
 
-fn text<'a>(value: &'a Value, key: &str) -> &'a str {
-    value.get(key).and_then(Value::as_str).unwrap_or_default()
-}
-
-fn name(object: &Value) -> &str {
-    object
-        .get("metadata")
-        .map_or("", |metadata| text(metadata, "name"))
-}
-
 fn namespace(object: &Value) -> &str {
-    let own = object
-        .get("metadata")
-        .map_or("", |metadata| text(metadata, "namespace"));
+    let own = text(&object["metadata"], "namespace");
     if own.is_empty() { "default" } else { own }
 }
 
@@ -113,27 +100,17 @@ fn matches(expression: &str, text: &str) -> Option<bool> {
 }
 
 /// Returns whether labels fit a selector such as `app=zk,tier!=test`. `None`: it is not one of the simple ones.
-fn has(labels: Option<&Value>, selector: &str) -> Option<bool> {
+fn has(labels: &Value, selector: &str) -> Option<bool> {
     let fits = |part: &str| {
-        let (key, value) = part
-            .trim()
-            .split_once('=')
-            .map_or((part.trim(), None), |(key, value)| (key, Some(value)));
+        let mut sides = part.trim().splitn(2, '=');
+        let (key, value) = (sides.next()?, sides.next());
         let is_wanted = !key.starts_with('!') && !key.ends_with('!');
         let key = key.trim_matches(['!', ' ']);
         let value = value.map(|value| value.trim_start_matches('=').trim());
-        let own = labels.and_then(|labels| labels.get(key)?.as_str());
-        let is_simple = key
-            .chars()
-            .all(|letter| letter.is_ascii_alphanumeric() || "-_./".contains(letter));
-        is_simple.then(|| {
-            is_wanted
-                == if value.is_some() {
-                    own == value
-                } else {
-                    own.is_some()
-                }
-        })
+        let own = labels[key].as_str();
+        let is_found = own.is_some_and(|own| value.is_none_or(|value| own == value));
+        let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./".contains(letter);
+        key.chars().all(is_plain).then_some(is_wanted == is_found)
     };
     let parts = selector.split(',').map(fits).collect::<Option<Vec<_>>>()?;
     Some(!parts.contains(&false))
@@ -172,23 +149,16 @@ enum Change {
     Operations(JsonPatch),
 }
 
+/// Returns the objects in a text. `None`: kustomize may refuse it.
+pub(crate) fn plain_objects(text: &str) -> Option<Vec<Value>> {
+    let parsed = manifest::parse("", text.as_bytes());
+    let plain = |it: manifest::Document| it.duplicates.is_empty().then_some(it.value);
+    let objects = parsed.documents.into_iter().map(plain);
+    parsed.problems.is_empty().then(|| objects.collect())?
+}
+
 /// Reads the text of a patch.
 fn changes(text: &str) -> Option<Vec<Change>> {
-    let parse = |text: &str| {
-        let parsed = manifest::parse("", text.as_bytes());
-        let is_plain = parsed.problems.is_empty()
-            && parsed
-                .documents
-                .iter()
-                .all(|document| document.duplicates.is_empty());
-        is_plain.then(|| {
-            parsed
-                .documents
-                .into_iter()
-                .map(|document| document.value)
-                .collect::<Vec<_>>()
-        })
-    };
     let is_comment =
         |line: &&str| line.trim().is_empty() || line.starts_with('#') || line.trim_end() == "---";
     let first = text.lines().find(|line| !is_comment(line))?;
@@ -197,16 +167,18 @@ fn changes(text: &str) -> Option<Vec<Change>> {
     } else if first.trim_start().starts_with("- ") {
         // Only objects are documents.
         let body: Vec<&str> = text.lines().skip_while(is_comment).collect();
-        parse(&format!("operations:\n{}\n", body.join("\n")))?
-            .first()?
-            .get("operations")?
-            .clone()
+        let objects = plain_objects(&format!("operations:\n{}\n", body.join("\n")))?;
+        objects.first()?.get("operations")?.clone()
     } else {
-        return Some(parse(text)?.into_iter().map(Change::Merge).collect());
+        return Some(
+            plain_objects(text)?
+                .into_iter()
+                .map(Change::Merge)
+                .collect(),
+        );
     };
-    Some(vec![Change::Operations(
-        serde_json::from_value(operations).ok()?,
-    )])
+    let operations = serde_json::from_value(operations).ok()?;
+    Some(vec![Change::Operations(operations)])
 }
 
 /// Applies an item of `patches` or `patchesStrategicMerge`. Objects that no rule reads only get it if this is possible.
@@ -216,10 +188,8 @@ pub(crate) fn patch(
     objects: &mut [&mut Resource],
     is_read: impl Fn(&Value) -> bool,
 ) -> Option<()> {
-    let inline = patch
-        .get("patch")
-        .and_then(Value::as_str)
-        .or_else(|| patch.as_str().filter(|text| text.contains('\n')));
+    let inline = patch.as_str().filter(|text| text.contains('\n'));
+    let inline = patch["patch"].as_str().or(inline);
     let text = match inline {
         Some(text) => text.to_owned(),
         None => unsaved::read_to_string(folder.join(patch.get("path").unwrap_or(patch).as_str()?))
@@ -227,11 +197,7 @@ pub(crate) fn patch(
     };
     let changes = changes(&text).filter(|_| !has_words_for_booleans(&text))?;
     // These can make another object of one.
-    let mut options = patch
-        .get("options")
-        .and_then(Value::as_object)
-        .into_iter()
-        .flatten();
+    let mut options = patch["options"].as_object().into_iter().flatten();
     if options.any(|(_, value)| *value != false) {
         return None;
     }
@@ -294,10 +260,7 @@ impl Change {
             Self::Merge(patch) => {
                 let group = split_api_version(text(object, "apiVersion"))?.0;
                 // Kustomize knows the lists of built-in kinds only.
-                let lists = match (
-                    pod_paths(group, text(object, "kind")),
-                    group.contains('.') && !group.ends_with(".k8s.io"),
-                ) {
+                let lists = match (pod_paths(group, text(object, "kind")), is_custom(group)) {
                     (Some(_), _) => Lists::OfPods,
                     (None, true) => Lists::Replaced,
                     (None, false) => Lists::Unknown,
@@ -309,16 +272,13 @@ impl Change {
                     .retain(|key, _| key != "apiVersion" && key != "kind");
                 if let Some(metadata) = patch.get_mut("metadata").and_then(Value::as_object_mut) {
                     // Whether this removes them depends on the way in which the kustomization names the patch.
-                    if ["labels", "annotations"]
-                        .iter()
-                        .any(|key| metadata.get(*key).is_some_and(Value::is_null))
-                    {
+                    let is_null = |key: &str| metadata.get(key).is_some_and(Value::is_null);
+                    if is_null("labels") || is_null("annotations") {
                         return None;
                     }
                     metadata.retain(|key, _| key != "name" && key != "namespace");
                 }
-                merge(object, &patch, lists)?;
-                Some(())
+                merge(object, &patch, lists)
             }
         }
     }
@@ -336,11 +296,10 @@ fn has_null(value: &Value) -> bool {
 fn operate(object: &mut Value, operation: &PatchOperation) -> Option<()> {
     let mut operation = operation.clone();
     if let PatchOperation::Replace(ReplaceOperation { path, value }) = &operation
-        && path.parent().is_some_and(|parent| {
-            object
-                .pointer(parent.as_str())
-                .is_some_and(Value::is_object)
-        })
+        && let Some(parent) = path.parent()
+        && object
+            .pointer(parent.as_str())
+            .is_some_and(Value::is_object)
     {
         operation = PatchOperation::Add(AddOperation {
             path: path.clone(),
@@ -418,11 +377,7 @@ fn merge_list(name: &str, old: &mut Vec<Value>, new: &[Value], lists: Lists) -> 
         one.get("containerPort") == other.get("containerPort")
             && has_protocol(one) != has_protocol(other)
     };
-    if name == "ports"
-        && new
-            .iter()
-            .any(|one| old.iter().any(|other| loses(one, other)))
-    {
+    if name == "ports" && new.iter().any(|one| old.iter().any(|it| loses(one, it))) {
         return None;
     }
     let part = |item: &Value, key: &str| {
@@ -459,16 +414,15 @@ pub(crate) fn replicas<'a>(
     item: &Value,
     objects: impl Iterator<Item = &'a mut Value>,
 ) -> Option<()> {
+    const KINDS: [&str; 4] = [
+        "Deployment",
+        "ReplicationController",
+        "ReplicaSet",
+        "StatefulSet",
+    ];
     let mut is_used = false;
     for object in objects.filter(|object| name(object) == text(item, "name")) {
-        if [
-            "Deployment",
-            "ReplicationController",
-            "ReplicaSet",
-            "StatefulSet",
-        ]
-        .contains(&text(object, "kind"))
-        {
+        if KINDS.contains(&text(object, "kind")) {
             object["spec"]
                 .as_object_mut()?
                 .insert("replicas".to_owned(), item.get("count")?.clone());
@@ -492,12 +446,8 @@ pub(crate) fn image(item: &Value, value: &mut Value) -> Option<()> {
             if key != "containers" && key != "initContainers" {
                 return Some(());
             }
-            for image in value
-                .as_array_mut()
-                .into_iter()
-                .flatten()
-                .filter_map(|container| container.get_mut("image"))
-            {
+            let containers = value.as_array_mut().into_iter().flatten();
+            for image in containers.filter_map(|container| container.get_mut("image")) {
                 *image = renamed(item, image.as_str()?)?.into();
             }
             Some(())
@@ -530,13 +480,10 @@ fn renamed(item: &Value, image: &str) -> Option<String> {
         // Kustomize reads `1.10` as a text.
         Some(_) => None,
     };
-    let (name, tag, digest) = match (
-        given("newName")?.unwrap_or(name),
-        given("newTag")?,
-        given("digest")?,
-    ) {
-        (name, None, None) => (name, tag, digest),
-        (name, tag, digest) => (name, tag, digest),
+    let name = given("newName")?.unwrap_or(name);
+    let (tag, digest) = match (given("newTag")?, given("digest")?) {
+        (None, None) => (tag, digest),
+        new => new,
     };
     let part = |sign: &str, text: Option<&str>| {
         text.map_or_else(String::new, |text| format!("{sign}{text}"))
@@ -573,19 +520,7 @@ fn add(object: &mut Value, key: &str, more: &Value, includes_templates: bool) ->
         .filter(|_| includes_templates)
         .map(|paths| paths.metadata);
     for path in std::iter::once("metadata").chain(pod) {
-        let mut metadata = &mut *object;
-        for part in path.split('.').chain([key]) {
-            let fields = metadata.as_object_mut()?;
-            metadata = fields.entry(part).or_insert(Value::Null);
-            if metadata.is_null() {
-                *metadata = Map::new().into();
-            }
-        }
-        metadata.as_object_mut()?.extend(
-            more.as_object()?
-                .iter()
-                .map(|(key, value)| (key.clone(), value.clone())),
-        );
+        mapping(object, path.split('.').chain([key]))?.extend(more.as_object()?.clone());
     }
     Some(())
 }

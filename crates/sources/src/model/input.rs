@@ -98,8 +98,8 @@ fn read_all(from: impl Read, length: u64) -> Result<Vec<u8>, String> {
 
 pub(crate) fn cannot_read(error: &io::Error) -> String {
     match error.kind() {
-        ErrorKind::NotFound => "there is no such file or folder".to_owned(),
-        ErrorKind::IsADirectory => "cannot be read: it is a folder".to_owned(),
+        ErrorKind::NotFound => "there is no such file or directory".to_owned(),
+        ErrorKind::IsADirectory => "cannot be read: it is a directory".to_owned(),
         _ => {
             let text = error.to_string();
             let reason = text

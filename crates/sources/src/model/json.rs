@@ -2,9 +2,65 @@
 
 use std::path::Path;
 
-use serde_json::Value;
+use cluster::resources::Resources;
+use serde_json::{Map, Value};
+use workload::kind::split_api_version;
 
 use crate::model::unsaved;
+
+/// Returns the text in a field, or an empty one.
+pub(crate) fn text_of<'a>(value: &'a Value, key: &str) -> &'a str {
+    value[key].as_str().unwrap_or_default()
+}
+
+/// Returns the name of an object, or an empty one.
+pub(crate) fn name(object: &Value) -> &str {
+    text_of(&object["metadata"], "name")
+}
+
+/// Returns the API group of an object.
+pub(crate) fn group(object: &Value) -> &str {
+    split_api_version(text_of(object, "apiVersion")).map_or("", |(group, _)| group)
+}
+
+/// Returns whether an API group is not one of Kubernetes itself.
+pub(crate) fn is_custom(group: &str) -> bool {
+    group.contains('.') && !group.ends_with(".k8s.io")
+}
+
+/// Returns whether an object belongs into a namespace. Objects of unknown kinds do.
+pub(crate) fn is_namespaced(object: &Value) -> bool {
+    let (api_version, kind) = (text_of(object, "apiVersion"), text_of(object, "kind"));
+    Resources::built_in()
+        .resolve(api_version, kind, true)
+        .namespaced
+}
+
+/// Returns the mapping below these keys, and creates it if it is absent. `None` if another value is in its place.
+pub(crate) fn mapping<'a, 'b>(
+    value: &'a mut Value,
+    keys: impl IntoIterator<Item = &'b str>,
+) -> Option<&'a mut Map<String, Value>> {
+    keys.into_iter()
+        .try_fold(value.as_object_mut()?, |fields, key| {
+            let field = fields.entry(key).or_insert(Value::Null);
+            if field.is_null() {
+                *field = Map::new().into();
+            }
+            field.as_object_mut()
+        })
+}
+
+/// Removes an annotation, and also the field `annotations` if it has no other.
+pub(crate) fn take_annotation(object: &mut Value, key: &str) -> Option<Value> {
+    let metadata = object.get_mut("metadata")?.as_object_mut()?;
+    let annotations = metadata.get_mut("annotations")?.as_object_mut()?;
+    let value = annotations.remove(key);
+    if annotations.is_empty() {
+        metadata.remove("annotations");
+    }
+    value
+}
 
 /// Returns the text at a JSON Pointer, unless it is empty.
 pub(crate) fn text<'a>(value: &'a Value, pointer: &str) -> Option<&'a str> {
@@ -43,11 +99,20 @@ pub(crate) fn plain(value: &Value) -> String {
     text.map_or_else(|| value.to_string(), str::to_owned)
 }
 
-/// Returns the first mapping in a YAML file, or `Null`. The program that uses the file reports its errors.
+/// Returns the mappings in a YAML text. The program that uses the text reports its errors.
+pub(crate) fn all(text: impl AsRef<[u8]>) -> Vec<Value> {
+    let documents = manifest::parse("", text.as_ref()).documents.into_iter();
+    documents.map(|document| document.value).collect()
+}
+
+/// Returns the first mapping in a YAML text, or `Null`.
+pub(crate) fn first(text: impl AsRef<[u8]>) -> Value {
+    all(text).into_iter().next().unwrap_or_default()
+}
+
+/// Returns the first mapping in a YAML file, or `Null`.
 pub(crate) fn read(file: &Path) -> Value {
-    let text = unsaved::read(file).unwrap_or_default();
-    let first = manifest::parse("", &text).documents.into_iter().next();
-    first.map(|document| document.value).unwrap_or_default()
+    first(unsaved::read(file).unwrap_or_default())
 }
 
 /// Returns the value in a YAML text, which need not be a mapping. `None` if the text is no YAML.
@@ -59,23 +124,18 @@ pub(crate) fn parse(text: &str) -> Option<Value> {
     // Only mappings are documents.
     let lines = text.lines().filter(|line| line.trim_end() != "---");
     let indented: Vec<&str> = ["value:"].into_iter().chain(lines).collect();
-    let parsed = manifest::parse("", (indented.join("\n  ") + "\n").as_bytes());
-    let mut document = parsed.documents.into_iter().next()?;
-    Some(document.value.get_mut("value")?.take())
+    first(indented.join("\n  ") + "\n")
+        .get_mut("value")
+        .map(Value::take)
 }
 
 /// Returns the value of a text that stands in YAML 1.1 without quotes: `no` is false, and nothing is null.
 pub(crate) fn scalar(text: &str) -> Value {
-    let parsed = manifest::parse("", format!("value: {text}\n").as_bytes());
-    let value = parsed
-        .documents
-        .first()
-        .and_then(|document| document.value.get("value"));
-    // In brackets, a variable without a known value would be taken for a mapping.
-    value
-        .filter(|_| !text.contains("${"))
-        .cloned()
-        .unwrap_or_else(|| text.into())
+    match first(format!("value: {text}\n")).get_mut("value") {
+        // In brackets, a variable without a known value would be taken for a mapping.
+        Some(value) if !text.contains("${") => value.take(),
+        _ => text.into(),
+    }
 }
 
 /// Sets the fields of `more` in `value`. Mappings are merged, and anything else is replaced.

@@ -44,6 +44,11 @@ pub struct UnreadSource {
 }
 
 impl Loaded {
+    /// Returns an input that is not read. Reports show the reason on request.
+    pub(crate) fn skipped(position: usize, input: &Input, message: &str) -> Self {
+        Self::only_note(position, input, NoteKind::Skipped, message)
+    }
+
     /// Returns an input of which only a note remains.
     pub(crate) fn only_note(position: usize, input: &Input, kind: NoteKind, message: &str) -> Self {
         let place = Place::whole(position, input.name.as_str());

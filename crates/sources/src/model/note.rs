@@ -1,5 +1,6 @@
 //! Problems and notes: the parts of a report that are no findings.
 
+use manifest::Location;
 use policy::ObjectRef;
 
 use crate::model::place::Place;
@@ -11,6 +12,19 @@ pub struct Problem {
     pub place: Option<Place>,
     /// A sentence without a full stop.
     pub message: String,
+}
+
+impl Problem {
+    pub(crate) fn at(place: Place, message: impl Into<String>) -> Self {
+        let (place, message) = (Some(place), message.into());
+        Self { place, message }
+    }
+
+    /// Returns an error in the YAML or JSON of a file.
+    pub(crate) fn in_syntax(file: &Place, error: manifest::Problem) -> Self {
+        let (line, column) = (error.line, error.column);
+        Self::at(file.clone().at(Location { line, column }), error.message)
+    }
 }
 
 /// The subject of a note.

@@ -10,6 +10,7 @@ use workload::kind::split_api_version;
 use crate::model::fault::Fault;
 use crate::model::inflated::InflatedChart;
 use crate::model::input::STDIN;
+use crate::model::note::{Note, NoteKind};
 use crate::model::place::Place;
 use crate::model::reason::Reason;
 use crate::model::value::KeptValue;
@@ -122,6 +123,14 @@ impl Object {
     /// Returns the place of its input as a whole.
     pub(crate) fn input_place(&self) -> Place {
         Place::whole(self.input, Arc::clone(&self.file))
+    }
+
+    /// Returns a note about the object.
+    pub(crate) fn note(&self, kind: NoteKind, message: impl Into<String>) -> Note {
+        Note {
+            object: Some(self.identity.clone()),
+            ..Note::about_file(kind, self.place(""), message)
+        }
     }
 
     /// Returns the index of its document in the file, if a person edits that file.

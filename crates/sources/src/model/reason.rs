@@ -37,6 +37,13 @@ pub enum Cause {
     Other,
 }
 
+impl Cause {
+    /// Returns an error with this cause.
+    pub(crate) fn fail<T>(self, text: impl Into<String>) -> Result<T, Reason> {
+        Err(Reason::new(self, text))
+    }
+}
+
 /// The reason why the objects of a source are unknown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reason {

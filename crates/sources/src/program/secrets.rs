@@ -19,6 +19,16 @@ const FIELDS: [&str; 9] = [
     "valuesInline",
 ];
 
+/// The words of Helm and kustomize by which Quorate knows their errors. Inputs have them too, such as `kind: Kustomization` in a patch.
+const OWN_WORDS: [&str; 6] = [
+    "Error",
+    "error",
+    "invalid",
+    "Kustomization",
+    "loading",
+    "schema",
+];
+
 /// A shorter value is no secret, and could be any word of the error.
 const SHORTEST: usize = 4;
 
@@ -74,8 +84,9 @@ impl Secrets {
             // Go escapes a text as JSON does.
             let escaped = Value::from(text).to_string();
             let forms = [text, &escaped[1..escaped.len() - 1]];
-            let long = forms.into_iter().filter(|form| form.len() >= SHORTEST);
-            self.0.extend(long.map(str::to_owned));
+            let is_secret = |form: &&str| form.len() >= SHORTEST && !OWN_WORDS.contains(form);
+            self.0
+                .extend(forms.into_iter().filter(is_secret).map(str::to_owned));
         }
     }
 
@@ -119,5 +130,13 @@ mod tests {
             ),
             "store/templates/a.yaml:3: at '/password': \"…\", … and x… are wrong"
         );
+    }
+
+    #[test]
+    fn an_error_keeps_the_words_that_tell_its_kind() {
+        let mut secrets = Secrets::default();
+        secrets.add_object(&serde_json::json!({ "patch": "kind: Kustomization\nlevel: Error" }));
+        let error = "Error: invalid Kustomization: json: unknown field";
+        assert_eq!(secrets.remove_from(error), error);
     }
 }

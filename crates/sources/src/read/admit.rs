@@ -10,13 +10,13 @@ use cluster::ObjectError;
 use manifest::{Document, Duplicate};
 use policy::{Level, ObjectRef};
 use serde_json::{Map, Value};
-use workload::kind::{pod_paths, split_api_version};
+use workload::kind::pod_paths;
 use workload::{Node, Path};
 
 use crate::model::fault::{Annotation, Fault};
-use crate::model::json::scalar;
+use crate::model::json::{group, scalar, text_of};
 use crate::model::loaded::Loaded;
-use crate::model::note::{Note, NoteKind};
+use crate::model::note::NoteKind;
 use crate::model::object::{Object, Origin};
 use crate::model::value::KeptValue;
 use crate::read::refused::{self, Refusal};
@@ -143,10 +143,8 @@ pub(crate) fn admit(
     let mut refusals = draft.refusals;
     refusals.extend(refused::without_name(&value));
     refusals.extend(refused::of_budget(&value));
-    refusals.extend(refused::correct_selector(
-        &mut value,
-        &draft.identity.api_version,
-    ));
+    let api_version = &draft.identity.api_version;
+    refusals.extend(refused::correct_selector(&mut value, api_version));
     refusals.extend(refused::correct_pod_labels(&mut value));
 
     let mut object = Object {
@@ -163,7 +161,8 @@ pub(crate) fn admit(
         origin,
     };
     if is_patch {
-        loaded.notes.push(patch_note(&object));
+        let message = "skipped: only a part of a workload, such as a patch";
+        loaded.notes.push(object.note(NoteKind::Skipped, message));
         return;
     }
 
@@ -221,25 +220,14 @@ fn duplicate_fault(object: &Object, duplicate: &Duplicate) -> Fault {
     }
 }
 
-fn patch_note(object: &Object) -> Note {
-    Note {
-        kind: NoteKind::Skipped,
-        place: object.place(""),
-        object: Some(object.identity.clone()),
-        message: "skipped: only a part of a workload, such as a patch".to_owned(),
-    }
-}
-
 /// Returns the annotations of Quorate in the metadata of an object, and in its pod template.
 fn annotations(object: &Object) -> Vec<Annotation> {
     const OWN: &str = "metadata";
 
     let value = object.value();
     let root = Node::root(&value);
-    let api_version = root.text_at("apiVersion").unwrap_or_default();
-    let group = split_api_version(api_version).map_or("", |(group, _)| group);
     // A pod has no template.
-    let template = pod_paths(group, &object.identity.kind)
+    let template = pod_paths(group(&value), &object.identity.kind)
         .map(|paths| paths.metadata)
         .filter(|metadata| *metadata != OWN);
 
@@ -295,14 +283,8 @@ fn substitute(value: &mut Value) {
 /// Returns whether the object is a patch: a workload without pods, or without a selector and images, or a definition or configuration
 /// without content, or a deployer without a source. The API server refuses most of them.
 fn is_patch(object: &Value) -> bool {
-    let text = |field: &str| {
-        object
-            .get(field)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-    };
-    let group = split_api_version(text("apiVersion")).map_or("", |(group, _)| group);
-    match text("kind") {
+    let (group, kind) = (group(object), text_of(object, "kind"));
+    match kind {
         "CustomResourceDefinition" => return object["spec"]["group"].is_null(),
         "Kustomization" if group == "kustomize.toolkit.fluxcd.io" => {
             return object["spec"]["sourceRef"].is_null() && object["spec"]["path"].is_null();
@@ -312,12 +294,7 @@ fn is_patch(object: &Value) -> bool {
         }
         _ => {}
     }
-    if !matches!(group, "apps" | "extensions")
-        || !matches!(
-            text("kind"),
-            "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet"
-        )
-    {
+    if !matches!(group, "apps" | "extensions") || !refused::is_workload(object) {
         return false;
     }
     let spec = &object["spec"];

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use cluster::ObjectError;
-use manifest::Location;
 use serde_json::Value;
 
 use crate::model::input::Input;
@@ -23,9 +22,9 @@ pub(crate) fn load(position: usize, input: &Input, is_compact: bool) -> Loaded {
     let bytes = match input.read() {
         Ok(bytes) => bytes,
         Err(message) => {
-            let place = Some(Place::whole(position, input.name.as_str()));
+            let place = Place::whole(position, input.name.as_str());
             return Loaded {
-                problems: vec![Problem { place, message }],
+                problems: vec![Problem::at(place, message)],
                 is_skipped: true,
                 ..Loaded::default()
             };
@@ -91,7 +90,7 @@ impl<'a> ParsedFile<'a> {
         }
         if self.is_in_folder() && !has_objects && !self.seems_manifest() {
             let message = "skipped: it holds no Kubernetes object";
-            return Loaded::only_note(position, input, NoteKind::Skipped, message);
+            return Loaded::skipped(position, input, message);
         }
         if self.is_in_folder() && self.is_template() {
             return Loaded::not_rendered(position, input, &Reason::new(Cause::Template, TEMPLATE));
@@ -108,11 +107,7 @@ impl<'a> ParsedFile<'a> {
     fn seems_manifest(&self) -> bool {
         let has_type =
             |value: &Value| value.get("apiVersion").is_some() && value.get("kind").is_some();
-        if self
-            .no_objects
-            .iter()
-            .any(|document| has_type(&document.value))
-        {
+        if self.no_objects.iter().any(|it| has_type(&it.value)) {
             return true;
         }
 
@@ -138,11 +133,8 @@ impl<'a> ParsedFile<'a> {
     fn without_documents(self) -> Loaded {
         let mut loaded = Loaded::default();
         if !self.is_in_folder() && self.bytes.iter().all(u8::is_ascii_whitespace) {
-            let message = "the file is empty: there is nothing to check".to_owned();
-            loaded.problems.push(Problem {
-                place: Some(self.place),
-                message,
-            });
+            let message = "the file is empty: there is nothing to check";
+            loaded.problems.push(Problem::at(self.place, message));
         } else {
             let message = "holds no object, only comments or empty documents";
             loaded
@@ -159,38 +151,23 @@ impl<'a> ParsedFile<'a> {
         let at = |location| self.place.clone().at(location);
 
         for error in self.syntax_errors {
-            let place = Some(at(Location {
-                line: error.line,
-                column: error.column,
-            }));
-            loaded.problems.push(Problem {
-                place,
-                message: error.message,
-            });
+            loaded.problems.push(Problem::in_syntax(&self.place, error));
         }
 
-        for NoObject {
-            value,
-            fields,
-            error,
-        } in self.no_objects
-        {
+        for document in &self.no_objects {
+            let (value, error) = (&document.value, &document.error);
             let is_of_another_program = matches!(error, ObjectError::Missing { .. })
                 && value.get("apiVersion").is_none()
                 && value.get("kind").is_none();
             if is_in_folder && is_of_another_program {
                 let message = "skipped: this document is not a Kubernetes object";
-                loaded.notes.push(Note::about_file(
-                    NoteKind::Skipped,
-                    at(fields.locate("")),
-                    message,
-                ));
+                let note =
+                    Note::about_file(NoteKind::Skipped, at(document.fields.locate("")), message);
+                loaded.notes.push(note);
             } else {
-                let (pointer, message) = not_an_object(&value, &error);
-                loaded.problems.push(Problem {
-                    place: Some(at(fields.locate(&pointer))),
-                    message,
-                });
+                let (pointer, message) = not_an_object(value, error);
+                let place = at(document.fields.locate(&pointer));
+                loaded.problems.push(Problem::at(place, message));
             }
         }
         loaded

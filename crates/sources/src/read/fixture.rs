@@ -7,6 +7,8 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use crate::model::paths::entries;
+
 /// The note about such a file, folder or document.
 pub(crate) const NOTE: &str = "skipped: it is test data; to check it, name it";
 
@@ -36,8 +38,7 @@ pub(crate) fn is_folder(folder: &Path) -> bool {
         return true;
     }
 
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let files: Vec<_> = entries.map(|entry| entry.path()).collect();
+    let files = entries(folder);
     // A test can lie beside the kustomization or the chart that it tests.
     let is_deployed = |file: &Path| matches!(stem(file), "kustomization" | "Chart" | "fleet");
     !files.iter().any(|file| is_deployed(file)) && files.iter().any(|file| declares_test(file))
@@ -58,15 +59,12 @@ pub(crate) fn is_file(file: &Path) -> bool {
 
 /// Returns whether a document has a status and no content. A test compares it with an object of a cluster.
 pub(crate) fn is_assertion(document: &Value) -> bool {
-    let mut keys = document
-        .as_object()
-        .into_iter()
-        .flat_map(|fields| fields.keys());
+    let mut fields = document.as_object().into_iter().flatten();
     document["kind"].is_string()
         && document["status"]
             .as_object()
-            .is_some_and(|status| !status.is_empty())
-        && keys.all(|key| ["apiVersion", "kind", "metadata", "status"].contains(&key.as_str()))
+            .is_some_and(|it| !it.is_empty())
+        && fields.all(|(key, _)| ["apiVersion", "kind", "metadata", "status"].contains(&&**key))
 }
 
 /// Returns whether a file has a name that a test tool looks for, and one of its objects.

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::model::input::Input;
 use crate::model::loaded::{Loaded, UnreadSource};
-use crate::model::note::{NoteKind, Problem};
+use crate::model::note::Problem;
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 
@@ -32,15 +32,10 @@ pub(crate) fn load(position: usize, input: &Input, bytes: &[u8]) -> Option<Loade
     }
     if input.folder.is_some() && Path::new(&input.name).extension() == Some("gotmpl".as_ref()) {
         let message = "skipped: it is a template of Helmfile without releases";
-        return Some(Loaded::only_note(
-            position,
-            input,
-            NoteKind::Skipped,
-            message,
-        ));
+        return Some(Loaded::skipped(position, input, message));
     }
 
-    let reason = obstacle(bytes)?;
+    let (cause, reason) = obstacle(bytes)?;
     let mut loaded = Loaded {
         is_skipped: true,
         ..Loaded::default()
@@ -49,36 +44,26 @@ pub(crate) fn load(position: usize, input: &Input, bytes: &[u8]) -> Option<Loade
         loaded.unread.push(UnreadSource {
             name: format!("file {}", input.name),
             place,
-            reason: Reason::new(
-                if reason == BINARY {
-                    Cause::Other
-                } else {
-                    Cause::Encrypted
-                },
-                reason,
-            ),
+            reason: Reason::new(cause, reason),
             chart: None,
         });
     } else if reason == BINARY {
         // The reader of manifests names the place.
         return None;
     } else {
-        loaded.problems.push(Problem {
-            place: Some(place),
-            message: reason.to_owned(),
-        });
+        loaded.problems.push(Problem::at(place, reason));
     }
     Some(loaded)
 }
 
 /// Returns why the bytes cannot be read as manifests, if another program has made them.
-fn obstacle(bytes: &[u8]) -> Option<&'static str> {
+fn obstacle(bytes: &[u8]) -> Option<(Cause, &'static str)> {
     if bytes.starts_with(b"\0GITCRYPT\0") {
-        return Some(GIT_CRYPT);
+        return Some((Cause::Encrypted, GIT_CRYPT));
     }
     let is_utf16 = bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff");
     if !is_utf16 && bytes[..bytes.len().min(BEGINNING)].contains(&0) {
-        return Some(BINARY);
+        return Some((Cause::Other, BINARY));
     }
     // In a Secret, SOPS usually leaves the kind readable.
     let is_encrypted = |line: &str| {
@@ -88,7 +73,9 @@ fn obstacle(bytes: &[u8]) -> Option<&'static str> {
     let text = std::str::from_utf8(bytes)
         .ok()
         .filter(|text| text.contains("ENC["))?;
-    text.lines().any(is_encrypted).then_some(SOPS)
+    text.lines()
+        .any(is_encrypted)
+        .then_some((Cause::Encrypted, SOPS))
 }
 
 /// Returns whether a file has a name that Helmfile reads by default, or the releases of a helmfile. `--file` takes any name.
@@ -120,10 +107,8 @@ fn is_helmfile(path: &str, bytes: &[u8]) -> bool {
 
 /// Returns the releases of a helmfile, whose objects are unknown.
 fn helmfile(input: &Input, bytes: &[u8], place: &Place) -> Loaded {
-    let parsed = manifest::parse(
-        &input.name,
-        without_templates(&String::from_utf8_lossy(bytes)).as_bytes(),
-    );
+    let text = String::from_utf8_lossy(bytes);
+    let parsed = manifest::parse(&input.name, without_templates(&text).as_bytes());
     let mut documents = parsed.documents.iter();
     let has_environments = documents.any(|document| {
         let environments = document.value["environments"].as_object();
@@ -186,15 +171,9 @@ fn without_templates(text: &str) -> Cow<'_, str> {
         .split_once("{{")
         .and_then(|(a, b)| Some((a, b.split_once("}}")?)))
     {
-        let is_first = before
-            .rsplit('\n')
-            .next()
-            .is_some_and(|line| line.trim().is_empty());
-        let is_alone = is_first
-            && after
-                .lines()
-                .next()
-                .is_none_or(|line| line.trim().is_empty());
+        let start = before.rsplit('\n').next().unwrap_or_default();
+        let end = after.lines().next().unwrap_or_default();
+        let is_alone = start.trim().is_empty() && end.trim().is_empty();
         plain.push_str(before);
         plain.push_str(if is_alone { "" } else { "…" });
         // The lines keep their numbers.
@@ -217,19 +196,12 @@ mod tests {
             content: Content::Text(text.to_owned()),
             folder: Some(Arc::from(".")),
         };
-        let loaded = load(0, &input, text);
-        let line = |system: &UnreadSource| {
-            system
-                .place
-                .location
-                .map(|location| format!(":{}", location.line))
-                .unwrap_or_default()
+        let name = |source: &UnreadSource| match source.place.location {
+            Some(location) => format!("{}:{}", source.name, location.line),
+            None => source.name.clone(),
         };
-        loaded
-            .into_iter()
-            .flat_map(|loaded| loaded.unread)
-            .map(|source| format!("{}{}", source.name, line(&source)))
-            .collect()
+        let loaded = load(0, &input, text).unwrap_or_default();
+        loaded.unread.iter().map(name).collect()
     }
 
     #[test]
@@ -244,14 +216,9 @@ mod tests {
             systems("helmfile.d/db.yaml", b"releases: [{ name: db }]"),
             ["release db:1"]
         );
-        assert_eq!(
-            systems("helmfile.yaml", b"releases: [\n"),
-            ["helmfile helmfile.yaml"]
-        );
-        assert_eq!(
-            systems("helmfile.yaml", b"helmfiles: [a/helmfile.yaml]"),
-            ["helmfile helmfile.yaml"]
-        );
+        for text in [&b"releases: [\n"[..], b"helmfiles: [a/helmfile.yaml]"] {
+            assert_eq!(systems("helmfile.yaml", text), ["helmfile helmfile.yaml"]);
+        }
         assert!(systems("values/db.yaml", b"releases: [{ name: db }]").is_empty());
     }
 
@@ -264,12 +231,7 @@ mod tests {
         ] {
             assert_eq!(systems("a.yaml", text), ["file a.yaml"]);
         }
-        assert!(
-            systems(
-                "a.yaml",
-                b"apiVersion: v1\nkind: Secret\ndata: { a: 'ENC[b]' }\nsops: {}\n"
-            )
-            .is_empty()
-        );
+        let secret = b"apiVersion: v1\nkind: Secret\ndata: { a: 'ENC[b]' }\nsops: {}\n";
+        assert!(systems("a.yaml", secret).is_empty());
     }
 }

@@ -3,14 +3,13 @@
 //! The checker reports them, and judges the rest of the object as if they were corrected. Otherwise, one fault would cause other findings
 //! that vanish with it.
 
-use std::borrow::Cow;
-
 use cluster::resources::{misplaced, similar_kind};
 use serde_json::{Value, json};
 use workload::Node;
 use workload::edit::one_line_yaml;
-use workload::kind::split_api_version;
 use workload::selector::{Answer, Labels, Operator, Requirement, Selector};
+
+use crate::model::json::{group, mapping, text_of};
 
 /// A fault for which the API server refuses an object.
 #[derive(Debug, PartialEq, Eq)]
@@ -22,18 +21,25 @@ pub(crate) struct Refusal {
     pub(crate) advice: String,
 }
 
+/// Returns whether an object has one of the kinds of `apps` that own pods.
+pub(crate) fn is_workload(object: &Value) -> bool {
+    ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"].contains(&text_of(object, "kind"))
+}
+
+fn has_name(object: &Value) -> bool {
+    let is_set = |field| !text_of(&object["metadata"], field).is_empty();
+    is_set("name") || is_set("generateName")
+}
+
 /// Corrects a misspelt kind, and the API version of a built-in kind that its group does not have.
 pub(crate) fn correct_type(object: &mut Value) -> Vec<Refusal> {
-    let kind = correct_kind(object);
-    kind.into_iter()
-        .chain(correct_api_version(object))
-        .collect()
+    let refusals = [correct_kind(object), correct_api_version(object)];
+    refusals.into_iter().flatten().collect()
 }
 
 /// Corrects a misspelt kind.
 fn correct_kind(object: &mut Value) -> Option<Refusal> {
-    let text = |field: &str| object.get(field).and_then(Value::as_str);
-    let (api_version, kind) = (text("apiVersion")?, text("kind")?);
+    let (api_version, kind) = (object["apiVersion"].as_str()?, object["kind"].as_str()?);
     let right = similar_kind(api_version, kind)?;
     let refusal = Refusal {
         code: "unknown-kind",
@@ -47,8 +53,7 @@ fn correct_kind(object: &mut Value) -> Option<Refusal> {
 
 /// Corrects the API version of a built-in kind, if its group does not have the kind.
 fn correct_api_version(object: &mut Value) -> Option<Refusal> {
-    let text = |field: &str| object.get(field).and_then(Value::as_str);
-    let (api_version, kind) = (text("apiVersion")?, text("kind")?);
+    let (api_version, kind) = (object["apiVersion"].as_str()?, object["kind"].as_str()?);
     let right = misplaced(api_version, kind)?.api_version();
     let refusal = Refusal {
         code: "unknown-api-version",
@@ -62,17 +67,10 @@ fn correct_api_version(object: &mut Value) -> Option<Refusal> {
 
 /// Returns the fault of a workload without a name.
 pub(crate) fn without_name(object: &Value) -> Option<Refusal> {
-    let text = |field| Node::root(object).text_at(field).unwrap_or_default();
-    let is_workload = matches!(
-        text("kind"),
-        "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet"
-    );
-    let has_name =
-        || !text("metadata.name").is_empty() || !text("metadata.generateName").is_empty();
-    (is_workload && text("apiVersion").starts_with("apps/") && !has_name()).then(|| Refusal {
+    (is_workload(object) && group(object) == "apps" && !has_name(object)).then(|| Refusal {
         code: "missing-name",
         path: "/metadata",
-        message: format!("the {} has no name", text("kind")),
+        message: format!("the {} has no name", text_of(object, "kind")),
         advice: "set metadata.name".to_owned(),
     })
 }
@@ -84,8 +82,6 @@ pub(crate) fn of_budget(object: &Value) -> Option<Refusal> {
     if object["kind"] != "PodDisruptionBudget" || object["apiVersion"] != "policy/v1" {
         return None;
     }
-    let root = Node::root(object);
-    let text = |field| root.text_at(field).unwrap_or_default();
     // A deployer or a script may still replace a variable.
     let is_final = |value: &Value| {
         let text = value.to_string();
@@ -96,49 +92,35 @@ pub(crate) fn of_budget(object: &Value) -> Option<Refusal> {
     let labels = &object["metadata"]["labels"];
     let selector = json!({ "matchLabels": labels });
 
-    let (path, message, advice) =
-        if text("metadata.name").is_empty() && text("metadata.generateName").is_empty() {
-            (
-                "/metadata",
-                "the PodDisruptionBudget has no name".to_owned(),
-                "set metadata.name",
-            )
-        } else if let Err(error) = Selector::read(&Node::root(&selector))
-            && is_final(labels)
-        {
-            (
-                "/metadata/labels",
-                format!("an entry of metadata.labels {}", error.problem),
-                "correct the label",
-            )
-        } else if is_final(policy) && policy != "AlwaysAllow" && policy != "IfHealthyBudget" {
-            (
-                "/spec/unhealthyPodEvictionPolicy",
-                "Kubernetes has no such unhealthyPodEvictionPolicy".to_owned(),
-                "use AlwaysAllow or IfHealthyBudget",
-            )
-        } else {
-            return None;
-        };
-    Some(Refusal {
+    let refusal = |path, message: &str, advice: &str| Refusal {
         code: "refused-budget",
         path,
-        message,
+        message: message.to_owned(),
         advice: advice.to_owned(),
+    };
+    if !has_name(object) {
+        let message = "the PodDisruptionBudget has no name";
+        return Some(refusal("/metadata", message, "set metadata.name"));
+    }
+    if let Err(error) = Selector::read(&Node::root(&selector))
+        && is_final(labels)
+    {
+        let message = format!("an entry of metadata.labels {}", error.problem);
+        return Some(refusal("/metadata/labels", &message, "correct the label"));
+    }
+    (is_final(policy) && policy != "AlwaysAllow" && policy != "IfHealthyBudget").then(|| {
+        refusal(
+            "/spec/unhealthyPodEvictionPolicy",
+            "Kubernetes has no such unhealthyPodEvictionPolicy",
+            "use AlwaysAllow or IfHealthyBudget",
+        )
     })
 }
 
 /// Gives a workload the selector that it lacks: the labels of its pods. Only old API versions had this default.
 pub(crate) fn correct_selector(object: &mut Value, api_version: &str) -> Option<Refusal> {
-    let kind = object
-        .get("kind")
-        .and_then(Value::as_str)
-        .unwrap_or_default();
-    let needs_selector = api_version == "apps/v1"
-        && matches!(
-            kind,
-            "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet"
-        );
+    let kind = text_of(object, "kind");
+    let needs_selector = api_version == "apps/v1" && is_workload(object);
     let spec = &object["spec"];
     let labels = &spec["template"]["metadata"]["labels"];
     if !needs_selector || spec.get("selector").is_some() || !labels.is_object() {
@@ -158,19 +140,7 @@ pub(crate) fn correct_selector(object: &mut Value, api_version: &str) -> Option<
 /// Gives the pods of a workload the labels that its selector requires, if they do not have them (`ValidatePodTemplateSpecForStatefulSet`
 /// and its neighbours in `pkg/apis/apps/validation/validation.go`).
 pub(crate) fn correct_pod_labels(object: &mut Value) -> Option<Refusal> {
-    let text = |field: &str| {
-        object
-            .get(field)
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-    };
-    let (group, _) = split_api_version(text("apiVersion"))?;
-    if group != "apps"
-        || !matches!(
-            text("kind"),
-            "DaemonSet" | "Deployment" | "ReplicaSet" | "StatefulSet"
-        )
-    {
+    if group(object) != "apps" || !is_workload(object) {
         return None;
     }
     let root = Node::root(object);
@@ -180,72 +150,47 @@ pub(crate) fn correct_pod_labels(object: &mut Value) -> Option<Refusal> {
     if selector.is_nothing() || selector.matches(&known) != Answer::No {
         return None;
     }
-    let unmet: Vec<&Requirement> = selector
-        .requirements()
-        .iter()
-        .filter(|requirement| requirement.matches(&known) == Answer::No)
-        .collect();
-    let wanted: Option<Vec<(String, String)>> =
-        unmet.iter().map(|requirement| label(requirement)).collect();
-    let found = |key: &str| {
-        known
-            .value(key)
-            .map_or(format!("no label {key}"), |value| format!("{key}: {value}"))
+    let mut unmet = Vec::from_iter(selector.requirements());
+    unmet.retain(|requirement| requirement.matches(&known) == Answer::No);
+    let found = |Requirement { key, .. }: &Requirement| match known.value(key) {
+        Some(value) => format!("{key}: {value}"),
+        None => format!("no label {key}"),
     };
-    let message = format!(
-        "the selector does not match the pods of the template, which have {}",
-        unmet
-            .iter()
-            .map(|requirement| found(&requirement.key))
-            .collect::<Vec<_>>()
-            .join(", ")
-    );
-    let Some(wanted) = wanted else {
-        let advice =
-            "change the labels of the template, so that the selector matches them".to_owned();
-        return Some(Refusal {
-            code: CODE,
-            path: PATH,
-            message,
-            advice,
-        });
-    };
-    let list: Vec<String> = wanted
-        .iter()
-        .map(|(key, value)| format!("{key}: {value}"))
-        .collect();
-    if let Some(Value::Object(template)) = object.pointer_mut("/spec/template") {
-        let metadata = template.entry("metadata").or_insert_with(|| json!({}));
-        for (key, value) in wanted {
-            metadata["labels"][key] = value.into();
+    let found: Vec<String> = unmet.iter().copied().map(found).collect();
+
+    let advice = match unmet.into_iter().map(label).collect::<Option<Vec<_>>>() {
+        Some(wanted) => {
+            let labels = mapping(object, ["spec", "template", "metadata", "labels"])?;
+            let mut list = Vec::new();
+            for (key, value) in wanted {
+                list.push(format!("{key}: {value}"));
+                labels.insert(key.to_owned(), value.into());
+            }
+            format!(
+                "set {} in spec.template.metadata.labels",
+                list.join(" and ")
+            )
         }
-    }
-    let advice = format!(
-        "set {} in spec.template.metadata.labels",
-        list.join(" and ")
-    );
+        None => "change the labels of the template, so that the selector matches them".to_owned(),
+    };
     Some(Refusal {
-        code: CODE,
-        path: PATH,
-        message,
+        code: "selector-mismatch",
+        path: "/spec/template/metadata/labels",
+        message: format!(
+            "the selector does not match the pods of the template, which have {}",
+            found.join(", ")
+        ),
         advice,
     })
 }
 
-const CODE: &str = "selector-mismatch";
-const PATH: &str = "/spec/template/metadata/labels";
-
 /// Returns a label that meets the requirement; `None` if the label must be absent or different.
-fn label(requirement: &Requirement) -> Option<(String, String)> {
-    let value = match requirement.operator {
-        Operator::In => requirement
-            .values
-            .first()
-            .map(|value| Cow::Borrowed(value.as_str())),
-        Operator::Exists => Some(Cow::Borrowed("")),
+fn label(requirement: &Requirement) -> Option<(&str, &str)> {
+    match requirement.operator {
+        Operator::In => Some((&requirement.key, requirement.values.first()?)),
+        Operator::Exists => Some((&requirement.key, "")),
         Operator::NotIn | Operator::DoesNotExist => None,
-    };
-    Some((requirement.key.clone(), value?.into_owned()))
+    }
 }
 
 #[cfg(test)]
@@ -256,28 +201,19 @@ mod tests {
     fn a_built_in_kind_in_a_group_without_it_gets_the_right_version() {
         let correct = |api_version: &str, kind: &str| {
             let mut object = json!({ "apiVersion": api_version, "kind": kind });
-            correct_api_version(&mut object)
-                .map(|refusal| (refusal.advice, object["apiVersion"].clone()))
+            let advice = correct_api_version(&mut object)?.advice;
+            let right = text_of(&object, "apiVersion");
+            assert_eq!(advice, format!("use apiVersion: {right}"));
+            Some(right.to_owned())
         };
-        assert_eq!(
-            correct("v1", "StatefulSet"),
-            Some(("use apiVersion: apps/v1".to_owned(), json!("apps/v1")))
-        );
-        assert_eq!(
-            correct("apps/v1", "PodDisruptionBudget").map(|result| result.1),
-            Some(json!("policy/v1"))
-        );
-        for misspelt in ["app/v1", "apps/v2", "App/v1", "extensions/v1"] {
-            assert_eq!(
-                correct(misspelt, "StatefulSet").map(|result| result.1),
-                Some(json!("apps/v1")),
-                "{misspelt}"
-            );
+        for wrong in ["v1", "app/v1", "apps/v2", "App/v1", "extensions/v1"] {
+            assert_eq!(correct(wrong, "StatefulSet").expect(wrong), "apps/v1");
         }
         assert_eq!(
-            correct("batch/v1alpha", "CronJob").map(|result| result.1),
-            Some(json!("batch/v1"))
+            correct("apps/v1", "PodDisruptionBudget").unwrap(),
+            "policy/v1"
         );
+        assert_eq!(correct("batch/v1alpha", "CronJob").unwrap(), "batch/v1");
         for (api_version, kind) in [
             ("apps/v1", "StatefulSet"),
             ("apps/v1beta1", "StatefulSet"),
@@ -295,13 +231,10 @@ mod tests {
             without_name(&json!({ "apiVersion": "apps/v1", "kind": kind, "metadata": metadata }))
                 .is_some()
         };
-        assert!(
-            refusal("StatefulSet", Value::Null) && refusal("Deployment", json!({ "name": "" }))
-        );
-        assert!(
-            !refusal("StatefulSet", json!({ "name": "a" }))
-                && !refusal("Deployment", json!({ "generateName": "a" }))
-        );
+        assert!(refusal("StatefulSet", Value::Null));
+        assert!(refusal("Deployment", json!({ "name": "" })));
+        assert!(!refusal("StatefulSet", json!({ "name": "a" })));
+        assert!(!refusal("Deployment", json!({ "generateName": "a" })));
     }
 
     #[test]
@@ -316,18 +249,13 @@ mod tests {
         };
         assert_eq!(correct("apps/v1", "Statefulset"), "use kind: StatefulSet");
         assert_eq!(correct("apps/v1", "StatefullSet"), "use kind: StatefulSet");
-        assert_eq!(
-            correct("v1", "statefulset"),
-            "use kind: StatefulSet, use apiVersion: apps/v1"
-        );
-        assert_eq!(
-            correct("policy/v1", "PodDisruptionBugdet"),
-            "use kind: PodDisruptionBudget"
-        );
-        assert_eq!(
-            correct("app/v1", "Statefulset"),
-            "use kind: StatefulSet, use apiVersion: apps/v1"
-        );
+        for api_version in ["v1", "app/v1"] {
+            let both = "use kind: StatefulSet, use apiVersion: apps/v1";
+            assert_eq!(correct(api_version, "statefulset"), both);
+            assert_eq!(correct(api_version, "Statefulset"), both);
+        }
+        let budget = correct("policy/v1", "PodDisruptionBugdet");
+        assert_eq!(budget, "use kind: PodDisruptionBudget");
         // A kubeconfig, a custom resource, and an object of an old version.
         for (api_version, kind) in [
             ("v1", "Config"),
@@ -363,15 +291,11 @@ mod tests {
             json!({ "matchExpressions": [{ "key": "app", "operator": "DoesNotExist" }] }),
             json!({ "app": "db" }),
         );
-        assert!(
-            correct_pod_labels(&mut excluding)
-                .is_some_and(|refusal| refusal.advice.starts_with("change the labels"))
-        );
+        let advice = correct_pod_labels(&mut excluding).unwrap().advice;
+        assert!(advice.starts_with("change the labels"));
         let mut bare = set(json!({ "matchLabels": { "app": "zk" } }), Value::Null);
-        assert!(
-            correct_pod_labels(&mut bare)
-                .is_some_and(|refusal| refusal.message.ends_with("no label app"))
-        );
+        let message = correct_pod_labels(&mut bare).unwrap().message;
+        assert!(message.ends_with("no label app"));
         assert_eq!(
             bare["spec"]["template"]["metadata"]["labels"],
             json!({ "app": "zk" })

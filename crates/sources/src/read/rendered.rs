@@ -20,6 +20,11 @@ pub(crate) struct Spot {
 }
 
 impl Spot {
+    pub(crate) fn new(source: &Arc<Source>, location: Location) -> Self {
+        let source = Arc::clone(source);
+        Self { location, source }
+    }
+
     /// Returns it as a place of the input at this position.
     pub(crate) fn place(&self, input: usize) -> Place {
         // A packed dependency of a chart has no text here.
@@ -134,17 +139,9 @@ pub(crate) fn load<F: RenderedFrom>(
 
     let files = Arc::new(files);
     for (draft, file) in objects {
-        let origin = RenderedOrigin {
-            files: Arc::clone(&files),
-            file,
-        };
-        admit(
-            &mut loaded,
-            position,
-            &place.file,
-            draft,
-            Some(Box::new(origin)),
-        );
+        let files = Arc::clone(&files);
+        let origin = Box::new(RenderedOrigin { files, file });
+        admit(&mut loaded, position, &place.file, draft, Some(origin));
     }
     loaded
 }

@@ -12,9 +12,8 @@ use crate::helm::template::{self, HelmOptions};
 use crate::model::object::Object;
 use crate::model::paths::absolute;
 use crate::model::reason::Reason;
-use crate::model::unsaved;
-use crate::releases::release::{Chart, Deployed, Release};
-use crate::releases::repository::Repository;
+use crate::releases::release::{Deployed, Release};
+use crate::releases::repository::{Chart, Repository};
 use crate::releases::values::Values;
 
 /// The API group and the kind by which such a release is an object like those of Flux.
@@ -61,19 +60,10 @@ impl ConfiguredRelease {
 
 /// Returns the name of the environment, if the object is a release of `quorate.yaml` or a target of Fleet that has one.
 pub fn environment(object: &Object) -> Option<String> {
-    if !matches!(
-        (object.group(), object.identity.kind.as_str()),
-        (GROUP, KIND | BUNDLE)
-    ) {
+    if object.group() != GROUP || ![KIND, BUNDLE].contains(&&*object.identity.kind) {
         return None;
     }
-    Some(
-        object
-            .value()
-            .pointer("/spec/environment")?
-            .as_str()?
-            .to_owned(),
-    )
+    Some(object.value()["spec"]["environment"].as_str()?.to_owned())
 }
 
 /// Returns the absolute paths of `quorate.yaml` and of the files of values, if the object is a release in it.
@@ -99,27 +89,19 @@ pub(super) fn release(
         .beside_input(object, Path::new(&own.chart))
         .filter(|folder| folder.join(template::FILE).is_file());
     let chart = match folder {
-        Some(folder) => {
-            let shown = repository.shown(object, &folder);
-            Chart::Folder(folder, shown)
-        }
+        Some(folder) => repository.chart(object, folder),
         None if own.chart.contains('/') => {
             return Err(format!("there is no chart in {}", own.chart).into());
         }
-        None => Chart::Named(ChartName {
-            repository: own.repository,
-            name: own.chart,
-            version: own.version,
-        }),
+        None => Chart::Named(ChartName::new(&own.repository, &own.chart, &own.version)),
     };
     let mut values = Vec::new();
     for name in &own.values {
-        let file = repository.beside_input(object, name);
-        let text = file
-            .as_ref()
-            .and_then(|file| Some((repository.shown(object, file), unsaved::read(file).ok()?)));
-        let (shown, text) = text.ok_or_else(|| format!("there is no file {}", name.display()))?;
-        values.push(Values::file(object.input, &shown, text)?);
+        let file = repository
+            .beside_input(object, name)
+            .filter(|it| it.is_file());
+        let file = file.ok_or_else(|| format!("there is no file {}", name.display()))?;
+        values.push(Values::read(object, &file, repository)?);
     }
     let namespace = own
         .namespace

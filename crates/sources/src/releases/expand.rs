@@ -3,8 +3,8 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 
 use cluster::DEFAULT_NAMESPACE;
 use rayon::prelude::*;
@@ -27,13 +27,13 @@ use crate::model::unsaved;
 use crate::read::rendered;
 use crate::releases::folders::{Declaration, Folders, declaration};
 use crate::releases::installation::Installation;
-use crate::releases::origin::{ChartFiles, ReleaseFiles};
+use crate::releases::origin::ReleaseFiles;
 use crate::releases::placeholder::{self, Probe};
 use crate::releases::post_render::Changes;
 use crate::releases::ranks::Ranks;
-use crate::releases::release::{Chart, DEPTH, Deployed, Folder, Rank, Release};
-use crate::releases::repository::{Repository, path_of, paths_below};
-use crate::releases::values::{Given, Holder, Values};
+use crate::releases::release::{DEPTH, Deployed, Folder, Rank, Release};
+use crate::releases::repository::{Chart, Repository, path_of, paths_below};
+use crate::releases::values::{ForHelm, Holder, Values};
 use crate::releases::{argo, configured, fleet, flux, k3s, skipped, subcharts};
 
 /// The most releases that others install.
@@ -61,13 +61,12 @@ fn reader_of(object: &Object) -> Option<ReadDeployer> {
 
 /// Returns whether an object can deploy folders of the repository.
 fn deploys_folders(object: &Object) -> bool {
-    reader_of(object).is_some()
-        && [
-            "argoproj.io",
-            "fleet.cattle.io",
-            "kustomize.toolkit.fluxcd.io",
-        ]
-        .contains(&object.group())
+    const GROUPS: [&str; 3] = [
+        "argoproj.io",
+        "fleet.cattle.io",
+        "kustomize.toolkit.fluxcd.io",
+    ];
+    reader_of(object).is_some() && GROUPS.contains(&object.group())
 }
 
 /// Returns the folders that an object deploys. Its failures are reported together with its releases.
@@ -77,8 +76,8 @@ fn folders_of(object: &Arc<Object>, repository: &Repository<'_>) -> Vec<Folder> 
     deployed.unwrap_or_default().folders
 }
 
-/// The releases that the inputs declare.
-pub(crate) struct Releases<'a> {
+/// The progress of rendering the releases that the inputs declare.
+pub(crate) struct Expansion<'a> {
     inputs: &'a [Input],
     charts: &'a Charts,
     api_versions: &'a [String],
@@ -90,7 +89,7 @@ pub(crate) struct Releases<'a> {
     /// The folders of charts that releases use.
     used: HashSet<PathBuf>,
     /// The charts that are not in the folder of charts.
-    missing: BTreeSet<ChartName>,
+    pub(crate) missing: BTreeSet<ChartName>,
     /// The deployers that are done, each with the reason why it is not judged as a whole.
     done: HashMap<Declaration, Result<(), Reason>>,
     /// The reasons why the folders of deployers are not judged as a whole.
@@ -100,23 +99,14 @@ pub(crate) struct Releases<'a> {
     ranks: Ranks,
     /// Counts the releases and charts that are rendered.
     progress: Option<&'a AtomicUsize>,
-    /// The folders of dependencies that were rendered with the values of a chart that fails.
-    used_as_dependencies: Mutex<Vec<PathBuf>>,
-    installations: Vec<Installation>,
-    renderings: Renderings,
-}
-
-/// The charts that the inputs name.
-pub(crate) struct Expanded {
-    /// Those that are not in the folder of charts.
-    pub(crate) missing: BTreeSet<ChartName>,
-    /// Those that are rendered, each with its values.
+    /// The charts that are rendered, each with its values.
     pub(crate) installations: Vec<Installation>,
+    renderings: Renderings,
 }
 
 /// The result of rendering all that one object deploys.
 #[derive(Default)]
-struct Deployment {
+struct Output {
     loaded: Vec<Loaded>,
     /// The objects of each source of an application.
     ranked: Vec<(Rank, Vec<Arc<Object>>)>,
@@ -138,15 +128,15 @@ impl Installation {
         options: &RenderOptions,
         values: &Value,
     ) -> Result<Vec<Arc<Object>>, String> {
-        let mut deployment = Deployment::default();
-        let releases = Releases::new(inputs, options, Repository::new(&[]));
-        releases.release(self.input, &self.with(values), DEPTH, &mut deployment);
+        let mut output = Output::default();
+        let expansion = Expansion::new(inputs, options, Repository::new(&[]));
+        expansion.release(self.input, &self.with(values), DEPTH, &mut output);
 
-        if let Some(failure) = deployment.failures.into_iter().next() {
+        if let Some(failure) = output.failures.into_iter().next() {
             return Err(failure.text);
         }
 
-        let parts = deployment.loaded.into_iter();
+        let parts = output.loaded.into_iter();
         let objects: Vec<_> = parts.flat_map(|part| part.objects).collect();
         Ok(match &self.unchanged {
             Some(unchanged) => unchanged.rebuilt(&self.release, &self.objects, &objects),
@@ -155,7 +145,7 @@ impl Installation {
     }
 }
 
-impl<'a> Releases<'a> {
+impl<'a> Expansion<'a> {
     fn new(inputs: &'a [Input], options: &'a RenderOptions, repository: Repository<'a>) -> Self {
         Self {
             inputs,
@@ -171,7 +161,6 @@ impl<'a> Releases<'a> {
             folder_failures: HashMap::new(),
             rendered_applications: Vec::new(),
             ranks: Ranks::default(),
-            used_as_dependencies: Mutex::default(),
             installations: Vec::new(),
             renderings: Renderings::default(),
         }
@@ -183,15 +172,15 @@ impl<'a> Releases<'a> {
         options: &'a RenderOptions,
         loaded: &mut [Loaded],
         progress: &'a AtomicUsize,
-    ) -> Expanded {
-        let mut releases = Self::new(inputs, options, Repository::new(inputs));
-        releases.progress = Some(progress);
+    ) -> Self {
+        let mut expansion = Self::new(inputs, options, Repository::new(inputs));
+        expansion.progress = Some(progress);
         let (mut charts, others): (Vec<usize>, Vec<usize>) =
             (0..inputs.len()).partition(|position| inputs[*position].chart().is_some());
 
-        releases.use_charts_of_helmfiles(loaded);
+        expansion.use_charts_of_helmfiles(loaded);
         for own in &*loaded {
-            releases.repository.add(&own.objects);
+            expansion.repository.add(&own.objects);
         }
 
         let deployers = objects_at(loaded, &others).filter(|object| deploys_folders(object));
@@ -200,44 +189,39 @@ impl<'a> Releases<'a> {
         folders.deploy(
             &deployers,
             &deploys_folders,
-            &mut releases.repository,
-            &mut releases.ranks,
+            &mut expansion.repository,
+            &mut expansion.ranks,
             loaded,
         );
-        releases.folder_failures = std::mem::take(&mut folders.failures);
-        releases.expand(objects_at(loaded, &others).collect(), loaded);
-        releases.deploy_rendered_applications(&mut folders, loaded);
+        expansion.folder_failures = std::mem::take(&mut folders.failures);
+        expansion.expand(objects_at(loaded, &others).collect(), loaded);
+        expansion.deploy_rendered_applications(&mut folders, loaded);
 
         // Charts come last: those that a release uses are judged with its values only.
         let mut unused = charts.clone();
-        unused.retain(|position| !releases.uses(&inputs[*position]));
-        releases.render_charts(loaded, &unused);
+        unused.retain(|position| !expansion.uses(&inputs[*position]));
+        expansion.render_charts(loaded, &unused);
         let rendered: Vec<_> = objects_at(loaded, &unused).collect();
-        releases.repository.add(&rendered);
-        releases.keep_applications(&rendered);
-        releases.expand(rendered, loaded);
-        releases.deploy_rendered_applications(&mut folders, loaded);
+        expansion.repository.add(&rendered);
+        expansion.keep_applications(&rendered);
+        expansion.expand(rendered, loaded);
+        expansion.deploy_rendered_applications(&mut folders, loaded);
 
         folders.skip_left_out(loaded);
-        releases.ranks.remove_replaced(loaded);
+        expansion.ranks.remove_replaced(loaded);
 
         // A chart that was rendered just now may use another one.
-        charts.retain(|position| releases.uses(&inputs[*position]));
+        charts.retain(|position| expansion.uses(&inputs[*position]));
         for position in charts {
             let message = "skipped: releases use this chart with their own values";
-            loaded[position] =
-                Loaded::only_note(position, &inputs[position], NoteKind::Skipped, message);
+            loaded[position] = Loaded::skipped(position, &inputs[position], message);
             loaded[position].is_used_by_releases = true;
         }
         for own in &*loaded {
-            releases
-                .installations
-                .extend(Installation::of_kustomizations(&own.objects));
+            let inflated = Installation::of_kustomizations(&own.objects);
+            expansion.installations.extend(inflated);
         }
-        Expanded {
-            missing: releases.missing,
-            installations: releases.installations,
-        }
+        expansion
     }
 
     fn advance(&self) {
@@ -249,13 +233,9 @@ impl<'a> Releases<'a> {
     /// Marks the local charts of helmfiles as used. Only Helmfile knows their values.
     fn use_charts_of_helmfiles(&mut self, loaded: &[Loaded]) {
         for (input, own) in self.inputs.iter().zip(loaded) {
-            for chart in own
-                .unread
-                .iter()
-                .filter_map(|release| release.chart.as_deref())
-            {
-                self.used
-                    .extend(fs::canonicalize(path_of(input).with_file_name(chart)));
+            for chart in own.unread.iter().filter_map(|it| it.chart.as_deref()) {
+                let folder = path_of(input).with_file_name(chart);
+                self.used.extend(fs::canonicalize(folder));
             }
         }
     }
@@ -278,17 +258,13 @@ impl<'a> Releases<'a> {
             let is_new = |object: &Object| {
                 deploys_folders(object) && !self.done.contains_key(&declaration(object))
             };
-            let mut deployed = folders.deploy(
-                &applications,
-                &is_new,
-                &mut self.repository,
-                &mut self.ranks,
-                loaded,
-            );
+            let (repository, ranks) = (&mut self.repository, &mut self.ranks);
+            let mut deployed = folders.deploy(&applications, &is_new, repository, ranks, loaded);
 
             for application in &applications {
                 if let Some(failure) = folders.failures.remove(&declaration(application)) {
-                    let note = note(application, format!("skipped: {}", failure.text));
+                    let note =
+                        application.note(NoteKind::NotJudged, format!("skipped: {}", failure.text));
                     loaded[application.input].notes.push(note);
                 }
             }
@@ -309,7 +285,7 @@ impl<'a> Releases<'a> {
     /// Adds the objects of all releases that these objects declare.
     fn expand(&mut self, mut next: Vec<Arc<Object>>, loaded: &mut [Loaded]) {
         for depth in 0..=DEPTH {
-            next.retain(|object| reader_of(object).is_some() && self.is_new(object));
+            next.retain(|object| reader_of(object).is_some() && self.is_first(object));
             if depth > 0 {
                 self.installed += next.len();
             }
@@ -324,61 +300,55 @@ impl<'a> Releases<'a> {
                 self.advance();
                 Some((self.deploy(object.input, deployed), object))
             };
-            let deployments: Vec<_> = next.into_par_iter().filter_map(deploy).collect();
+            let outputs: Vec<_> = next.into_par_iter().filter_map(deploy).collect();
             self.renderings = Renderings::default();
 
             next = Vec::new();
-            for (deployment, deployer) in deployments {
-                next.extend(
-                    deployment
-                        .loaded
-                        .iter()
-                        .flat_map(|part| part.objects.clone()),
-                );
-                self.record(&deployer, deployment, &mut loaded[deployer.input]);
+            for (output, deployer) in outputs {
+                for part in &output.loaded {
+                    next.extend_from_slice(&part.objects);
+                }
+                self.record(&deployer, output, &mut loaded[deployer.input]);
             }
         }
     }
 
-    /// Returns whether a deployer is still to be rendered. The first one stands for all that are equal.
-    fn is_new(&mut self, deployer: &Object) -> bool {
+    /// Returns whether a deployer is the first of those that are equal. A later one is marked as done, because the first stands for it.
+    fn is_first(&mut self, deployer: &Object) -> bool {
         let text = format!("{} {}", deployer.identity.spoken(), deployer.value());
         self.seen.insert((deployer.input, text)) || deployer.deploys.set(Ok(())).is_err()
     }
 
     /// Adds the result of a deployer to its input, and tells the deployer whether anything failed.
-    fn record(&mut self, deployer: &Arc<Object>, deployment: Deployment, loaded: &mut Loaded) {
-        for mut installation in deployment.installations {
+    fn record(&mut self, deployer: &Arc<Object>, output: Output, loaded: &mut Loaded) {
+        for mut installation in output.installations {
             installation.deployer = Some(Arc::clone(deployer));
             self.installations.push(installation);
         }
-        self.used.extend(deployment.used);
-        self.missing.extend(deployment.missing);
-        for (rank, objects) in &deployment.ranked {
+        self.used.extend(output.used);
+        self.missing.extend(output.missing);
+        for (rank, objects) in &output.ranked {
             self.ranks.add(deployer.input, rank, objects);
         }
 
-        let note = |message| note(deployer, message);
-        loaded.notes.extend(deployment.notes.into_iter().map(note));
-        for part in deployment.loaded {
+        let note = |message: String| deployer.note(NoteKind::NotJudged, message);
+        loaded.notes.extend(output.notes.into_iter().map(note));
+        for part in output.loaded {
             self.repository.add(&part.objects);
             self.keep_applications(&part.objects);
             loaded.append(part);
         }
 
         let declaration = declaration(deployer);
-        let mut failures = deployment.failures;
+        let mut failures = output.failures;
         failures.extend(self.folder_failures.get(&declaration).cloned());
         // An application set can fail many times for one cause.
         let mut causes = HashSet::new();
-        for failure in failures
-            .iter()
-            .filter(|failure| causes.insert(failure.cause))
-        {
+        for failure in failures.iter().filter(|it| causes.insert(it.cause)) {
             // Without the name of the chart, the report can join the notes about many releases.
             let why = match failure.cause {
                 Cause::MissingChart => format!(
-                    "its chart is not in the folder of charts; {}",
+                    "its chart is not in the chart directory; {}",
                     self.advice(deployer.input)
                 ),
                 _ => failure.text.clone(),
@@ -400,112 +370,93 @@ impl<'a> Releases<'a> {
     /// Returns the command that gets the missing charts of an input.
     fn advice(&self, input: usize) -> String {
         let input = &self.inputs[input];
-        format!(
-            "to get it, run `quorate fetch {}`",
-            input.folder.as_deref().unwrap_or(&input.name)
-        )
+        let path = input.folder.as_deref().unwrap_or(&input.name);
+        format!("to get it, run `quorate fetch {path}`")
     }
 
     /// Renders what an object of an input deploys.
-    fn deploy(&self, input: usize, deployed: Result<Deployed, Reason>) -> Deployment {
-        let mut deployment = Deployment::default();
-        let deployed = match deployed {
-            Ok(deployed) => deployed,
-            Err(reason) => {
-                deployment.failures.push(reason);
-                return deployment;
-            }
+    fn deploy(&self, input: usize, deployed: Result<Deployed, Reason>) -> Output {
+        let deployed = deployed.unwrap_or_else(|reason| Deployed {
+            failures: vec![reason],
+            ..Deployed::default()
+        });
+        let mut output = Output {
+            used: deployed.charts.iter().flat_map(fs::canonicalize).collect(),
+            notes: deployed.notes,
+            failures: deployed.failures,
+            ..Output::default()
         };
-        deployment
-            .used
-            .extend(deployed.charts.iter().flat_map(fs::canonicalize));
-        deployment.notes = deployed.notes;
-        deployment.failures = deployed.failures;
         for release in deployed.releases {
-            self.release(input, &release, 0, &mut deployment);
+            self.release(input, &release, 0, &mut output);
         }
         for (rank, release) in deployed.ranked {
-            let before = deployment.loaded.len();
-            self.release(input, &release, 0, &mut deployment);
-            let objects = deployment.loaded[before..]
+            let before = output.loaded.len();
+            self.release(input, &release, 0, &mut output);
+            let objects = output.loaded[before..]
                 .iter()
                 .flat_map(|part| part.objects.clone());
-            deployment.ranked.push((rank, objects.collect()));
+            output.ranked.push((rank, objects.collect()));
         }
-        deployment
+        output
     }
 
     /// Renders a release. If that fails, its local subcharts are rendered by themselves.
-    fn release(&self, input: usize, release: &Release, depth: usize, deployment: &mut Deployment) {
-        match self.render(input, release, deployment) {
-            Ok(mut loaded) => {
-                if depth == 0 && loaded.objects.is_empty() && loaded.notes.is_empty() {
-                    deployment.notes.push(format!(
-                        "the release {} has no objects with these values",
-                        release.name
-                    ));
-                }
-                // The input may declare many releases.
-                for note in loaded
-                    .notes
-                    .iter_mut()
-                    .filter(|note| note.place.location.is_none())
-                {
-                    note.place = release.place.clone();
-                }
-                if let Chart::Folder(folder, _) = &release.chart {
-                    deployment.used.extend(fs::canonicalize(folder));
-                }
-
-                if release.options.has_placeholders {
-                    let dependent = self.leave_out_dependent(input, release, &mut loaded);
-                    deployment.failures.extend(dependent);
-                }
-                if let Some(changes) = &release.changes {
-                    loaded.objects =
-                        changes.apply(&loaded.objects, input, &mut deployment.failures);
-                    // Post renderers get the output of Helm as it is.
-                    let namespace = Changes::new(&changes.by, Path::new(""))
-                        .with_namespace("", Some(&release.namespace));
-                    loaded.objects = Arc::new(namespace.keeping_namespaces()).apply(
-                        &loaded.objects,
-                        input,
-                        &mut deployment.failures,
-                    );
-                }
-                if release.options.is_offline {
-                    loaded
-                        .notes
-                        .extend(skipped::remove(&mut loaded.objects, skipped::ARGO));
-                }
-                // A dependency that is rendered by itself has other names for its values.
-                if depth == 0 {
-                    deployment.installations.push(Installation {
-                        deployer: None,
-                        objects: loaded.objects.clone(),
-                        input,
-                        release: release.clone(),
-                        unchanged: None,
-                    });
-                }
-                deployment.loaded.push(loaded);
-            }
+    fn release(&self, input: usize, release: &Release, depth: usize, output: &mut Output) {
+        let mut loaded = match self.render(input, release, output) {
+            Ok(loaded) => loaded,
             Err(reason) => {
-                deployment.failures.push(reason);
-                self.subcharts(input, release, depth, deployment);
+                output.failures.push(reason);
+                return self.subcharts(input, release, depth, output);
+            }
+        };
+        if depth == 0 && loaded.objects.is_empty() && loaded.notes.is_empty() {
+            let name = &release.name;
+            let note = format!("the release {name} has no objects with these values");
+            output.notes.push(note);
+        }
+        // The input may declare many releases.
+        for note in &mut loaded.notes {
+            if note.place.location.is_none() {
+                note.place = release.place.clone();
             }
         }
+        if let Chart::Folder(folder, _) = &release.chart {
+            output.used.extend(fs::canonicalize(folder));
+        }
+
+        let failures = &mut output.failures;
+        if release.options.has_placeholders {
+            failures.extend(self.leave_out_dependent(input, release, &mut loaded));
+        }
+        if let Some(changes) = &release.changes {
+            let changed = changes.apply(&loaded.objects, input, failures);
+            // Post renderers get the output of Helm as it is.
+            let namespace = Changes::new(&changes.by, Path::new(""))
+                .with_namespace("", Some(&release.namespace))
+                .keeping_namespaces();
+            loaded.objects = Arc::new(namespace).apply(&changed, input, failures);
+        }
+        if release.options.is_offline {
+            let notes = skipped::remove(&mut loaded.objects, skipped::ARGO);
+            loaded.notes.extend(notes);
+        }
+        // A dependency that is rendered by itself has other names for its values.
+        if depth == 0 {
+            let installation = Installation::new(input, release.clone(), loaded.objects.clone());
+            output.installations.push(installation);
+        }
+        output.loaded.push(loaded);
     }
 
     /// Renders the local dependencies of a chart that cannot be rendered as a whole.
-    fn subcharts(&self, input: usize, parent: &Release, depth: usize, deployment: &mut Deployment) {
+    fn subcharts(&self, input: usize, parent: &Release, depth: usize, output: &mut Output) {
         if depth >= DEPTH {
             return;
         }
         let subcharts = subcharts::of(parent);
-        deployment.used.extend(subcharts.disabled);
+        output.used.extend(subcharts.disabled);
         for subchart in subcharts.enabled {
-            self.release(input, &subchart, depth + 1, deployment);
+            self.release(input, &subchart, depth + 1, output);
         }
     }
 
@@ -516,16 +467,11 @@ impl<'a> Releases<'a> {
         release: &Release,
         loaded: &mut Loaded,
     ) -> Option<Reason> {
+        let in_packed = |file: &Path| unpack(file).get("values.yaml").map(json::first);
         let defaults = match &release.chart {
             Chart::Folder(folder, _) => json::read(&folder.join("values.yaml")),
-            Chart::Vendored(file, _) => {
-                let text = unpack(file).remove("values.yaml");
-                text.and_then(|text| json::parse(&text)).unwrap_or_default()
-            }
-            Chart::Named(wanted) => {
-                let text = unpack(&self.charts.find(wanted)?.file).remove("values.yaml");
-                text.and_then(|text| json::parse(&text)).unwrap_or_default()
-            }
+            Chart::Vendored(file, _) => in_packed(file).unwrap_or_default(),
+            Chart::Named(wanted) => in_packed(&self.charts.find(wanted)?.file).unwrap_or_default(),
         };
         let Probe { names, values } = Probe::new(&release.values, &defaults);
         if names.is_empty() {
@@ -534,7 +480,7 @@ impl<'a> Releases<'a> {
 
         let mut probe = release.clone();
         probe.values.extend(values);
-        let probed = self.render(input, &probe, &mut Deployment::default());
+        let probed = self.render(input, &probe, &mut Output::default());
         let probed = probed.unwrap_or_default().objects;
         placeholder::keep_independent(&mut loaded.objects, &probed).then(|| {
             let names = names.join(", ");
@@ -548,7 +494,7 @@ impl<'a> Releases<'a> {
         &self,
         input: usize,
         release: &Release,
-        deployment: &mut Deployment,
+        output: &mut Output,
     ) -> Result<Loaded, Reason> {
         let name = placeholder::release_name(&release.name);
         if !template::is_release(&name) {
@@ -558,10 +504,8 @@ impl<'a> Releases<'a> {
             |error: std::io::Error| Reason::from(format!("its chart cannot be copied: {error}"));
         let scratch = tempfile::tempdir().map_err(io)?;
         let missing = |chart: ChartName| {
-            let reason = format!(
-                "the chart {chart} is not in the folder of charts; {}",
-                self.advice(input)
-            );
+            let advice = self.advice(input);
+            let reason = format!("the chart {chart} is not in the chart directory; {advice}");
             Reason::new(Cause::MissingChart, reason)
         };
         let mut files = HashMap::new();
@@ -569,24 +513,19 @@ impl<'a> Releases<'a> {
             Chart::Folder(folder, shown) => {
                 let copy = scratch.path().join("chart");
                 let wanted = dependencies::wanted(folder, self.charts);
-                deployment.missing.extend(wanted.iter().cloned());
+                output.missing.extend(wanted.iter().cloned());
                 let chart = dependencies::complete(folder, &copy, self.charts).map_err(missing)?;
-                deployment.notes.extend(
-                    wanted
-                        .iter()
-                        .filter_map(|chart| self.other_version(input, chart)),
-                );
+                let notes = wanted.iter().filter_map(|it| self.other_version(input, it));
+                output.notes.extend(notes);
                 (chart, shown.clone())
             }
             Chart::Named(wanted) => {
                 if !self.charts.has(wanted) {
-                    deployment.missing.push(wanted.clone());
-                    deployment.notes.extend(self.other_version(input, wanted));
+                    output.missing.push(wanted.clone());
+                    output.notes.extend(self.other_version(input, wanted));
                 }
-                let packed = self
-                    .charts
-                    .find(wanted)
-                    .ok_or_else(|| missing(wanted.clone()))?;
+                let packed = self.charts.find(wanted);
+                let packed = packed.ok_or_else(|| missing(wanted.clone()))?;
                 files = unpack(&packed.file);
                 (packed.file, wanted.name.clone())
             }
@@ -597,13 +536,13 @@ impl<'a> Releases<'a> {
         };
         let mut values = Vec::new();
         for own in &release.values {
-            match &own.given {
-                Given::File(text) => values.push(HelmValues::File(text.clone())),
-                Given::Packed(wanted) => {
+            match &own.for_helm {
+                ForHelm::File(text) => values.push(HelmValues::File(text.clone())),
+                ForHelm::Packed(wanted) => {
                     let texts = wanted.texts(&files)?.into_iter();
                     values.extend(texts.map(|text| HelmValues::File(text.as_bytes().to_vec())));
                 }
-                Given::Argument(argument) => values.push(HelmValues::Argument(argument.clone())),
+                ForHelm::Argument(argument) => values.push(HelmValues::Argument(argument.clone())),
             }
         }
         let rendering = Rendering {
@@ -624,20 +563,14 @@ impl<'a> Releases<'a> {
 
         template::require_helm()?;
         let text = self.renderings.output(rendering, &chart).map_err(|error| {
-            let command = format!(
-                "helm template {} {shown} --values FILE | quorate check -",
-                release.name
-            );
+            let name = &release.name;
+            let command = format!("helm template {name} {shown} --values FILE | quorate check -");
             let text = format!(
                 "`helm template` fails for the chart {shown}: {error}; to check it, run `{command}`"
             );
             Reason::helm_fails(&error, text)
         })?;
-        let folder = match &release.chart {
-            Chart::Folder(folder, shown) => Some((folder.clone(), shown.clone())),
-            Chart::Named(_) | Chart::Vendored(..) => None,
-        };
-        let files = ReleaseFiles::new(release, self.charts, folder, files);
+        let files = ReleaseFiles::new(release, self.charts, files);
         Ok(rendered::load(input, &self.inputs[input], &text, files))
     }
 
@@ -653,29 +586,23 @@ impl<'a> Releases<'a> {
         let render = |position: &usize| {
             let folder = self.inputs[*position].chart()?;
             self.advance();
-            Some((
-                *position,
-                self.chart(*position, folder),
-                dependencies::wanted(folder, self.charts),
-            ))
+            let mut output = Output::default();
+            let content = self.chart(*position, folder, &mut output);
+            output.missing = dependencies::wanted(folder, self.charts);
+            Some((*position, content, output))
         };
         let charts: Vec<_> = positions.par_iter().filter_map(render).collect();
 
-        let dependencies = self.used_as_dependencies.get_mut();
-        self.used.extend(
-            dependencies
-                .unwrap_or_else(PoisonError::into_inner)
-                .drain(..),
-        );
-        for (position, (content, installation), missing) in charts {
-            self.installations.extend(installation);
+        for (position, content, output) in charts {
             loaded[position] = content;
-            self.missing.extend(missing);
+            self.used.extend(output.used);
+            self.installations.extend(output.installations);
+            self.missing.extend(output.missing);
         }
     }
 
     /// Renders the chart of an input. If that fails, its local subcharts are rendered by themselves.
-    fn chart(&self, position: usize, folder: &Path) -> (Loaded, Option<Installation>) {
+    fn chart(&self, position: usize, folder: &Path, output: &mut Output) -> Loaded {
         let input = &self.inputs[position];
         let mut release = Release {
             name: "release-name".to_owned(),
@@ -687,48 +614,37 @@ impl<'a> Releases<'a> {
             place: Place::whole(position, input.name.as_str()),
         };
 
-        if let Some(rendered) = self.with_only_values(position, &release, folder) {
-            return rendered;
+        if let Some((loaded, installation)) = self.with_only_values(position, &release, folder) {
+            output.installations.push(installation);
+            return loaded;
         }
 
-        let mut loaded = match template::template(folder, self.charts, self.api_versions) {
-            Ok((text, mut own)) => {
-                release.name.clone_from(&own.release);
-                let folder = Some((folder.to_owned(), input.name.clone()));
-                let dependencies = ReleaseFiles::new(&release, self.charts, folder, HashMap::new());
-
-                let tested = own.test_values.take();
-                let tested = tested.and_then(|text| Values::file(position, "", text).ok());
-                release.values.extend(tested.map(|values| Values {
-                    holder: Holder::Chart,
-                    ..values
-                }));
-
-                let loaded =
-                    rendered::load(position, input, &text, ChartFiles { own, dependencies });
-                let installation = Installation {
-                    deployer: None,
-                    objects: loaded.objects.clone(),
-                    input: position,
-                    release,
-                    unchanged: None,
-                };
-                return (loaded, Some(installation));
+        let own = match template::template(folder, self.charts, self.api_versions) {
+            Ok(own) => own,
+            Err(reason) => {
+                let mut loaded = Loaded::not_rendered(position, input, &reason);
+                self.subcharts(position, &release, 0, output);
+                for part in output.loaded.drain(..) {
+                    loaded.append(part);
+                }
+                return loaded;
             }
-            Err(reason) => Loaded::not_rendered(position, input, &reason),
         };
+        release.name = own.release;
+        let mut files = ReleaseFiles::new(&release, self.charts, HashMap::new());
+        files.is_chart_itself = true;
 
-        let mut deployment = Deployment::default();
-        self.subcharts(position, &release, 0, &mut deployment);
-
-        for part in deployment.loaded {
-            loaded.append(part);
-        }
-        self.used_as_dependencies
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .extend(deployment.used);
-        (loaded, None)
+        let tested = own
+            .test_values
+            .and_then(|text| Values::file(position, "", text).ok());
+        release.values.extend(tested.map(|values| Values {
+            holder: Holder::Chart,
+            ..values
+        }));
+        let loaded = rendered::load(position, input, &own.text, files);
+        let installation = Installation::new(position, release, loaded.objects.clone());
+        output.installations.push(installation);
+        loaded
     }
 
     /// Renders a chart without `values.yaml`, if its other files of values leave no choice: `values-prod.yaml`, and then
@@ -738,7 +654,7 @@ impl<'a> Releases<'a> {
         position: usize,
         release: &Release,
         folder: &Path,
-    ) -> Option<(Loaded, Option<Installation>)> {
+    ) -> Option<(Loaded, Installation)> {
         let files = paths_below(folder, 1).filter(|name| name.starts_with("values"));
         let stem = |name: String| name.strip_suffix(".yaml").map(str::to_owned);
         let stems: BTreeSet<String> = files.filter_map(stem).collect();
@@ -755,22 +671,19 @@ impl<'a> Releases<'a> {
         for name in &names {
             let shown = name_of(&Path::new(&self.inputs[position].name).join(name));
             let text = unsaved::read(folder.join(name)).ok()?;
-            release
-                .values
-                .push(Values::file(position, &shown, text).ok()?);
+            let values = Values::file(position, &shown, text).ok()?;
+            release.values.push(values);
         }
 
-        let mut deployment = Deployment::default();
-        self.release(position, &release, 0, &mut deployment);
-        let installation = deployment.installations.pop()?;
-        let mut loaded = deployment.loaded.pop()?;
-        let message = format!(
-            "checked with {}, because it has no values.yaml",
-            names.join(" and ")
-        );
+        let mut output = Output::default();
+        self.release(position, &release, 0, &mut output);
+        let installation = output.installations.pop()?;
+        let mut loaded = output.loaded.pop()?;
+        let names = names.join(" and ");
+        let message = format!("checked with {names}, because it has no values.yaml");
         let note = Note::about_file(NoteKind::NotJudged, release.place, message);
         loaded.notes.push(note);
-        Some((loaded, Some(installation)))
+        Some((loaded, installation))
     }
 }
 
@@ -779,14 +692,4 @@ fn objects_at(loaded: &[Loaded], positions: &[usize]) -> impl Iterator<Item = Ar
     positions
         .iter()
         .flat_map(|position| loaded[*position].objects.iter().cloned())
-}
-
-/// Returns a note about a deployer.
-fn note(deployer: &Object, message: String) -> Note {
-    Note {
-        kind: NoteKind::NotJudged,
-        place: deployer.place(""),
-        object: Some(deployer.identity.clone()),
-        message,
-    }
 }

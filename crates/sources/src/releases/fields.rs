@@ -14,15 +14,23 @@ pub(super) struct Fields {
 }
 
 impl Fields {
+    /// Returns the fields of a mapping that has none without effect.
+    pub(super) const fn only(read: &'static [&'static str]) -> Self {
+        let without_effect = &[];
+        Self {
+            read,
+            without_effect,
+        }
+    }
+
     /// Checks that a mapping sets no other field. `path` names the mapping, such as `spec.chart`.
     pub(super) fn check(&self, mapping: &Value, path: &str) -> Result<(), Reason> {
         let is_known = |key: &str| self.read.contains(&key) || self.without_effect.contains(&key);
         let mut fields = mapping.as_object().into_iter().flatten();
 
         match fields.find(|(key, value)| !is_known(key) && is_set(value)) {
-            Some((key, _)) => Err(Reason::new(
-                Cause::UnknownField,
-                format!("Quorate does not apply {path}.{key}, which can change its objects"),
+            Some((key, _)) => Cause::UnknownField.fail(format!(
+                "Quorate does not apply {path}.{key}, which can change its objects"
             )),
             None => Ok(()),
         }

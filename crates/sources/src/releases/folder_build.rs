@@ -1,7 +1,6 @@
 //! Builds a folder as its deployer does: once, with the deployer's fields written into its kustomization.
 
 use std::collections::HashMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -10,7 +9,7 @@ use crate::kustomize::file::Kustomization;
 use crate::model::input::{Content, Input, Renderer};
 use crate::model::loaded::Loaded;
 use crate::model::object::Object;
-use crate::model::paths::{absolute, relative};
+use crate::model::paths::{absolute, or_here, real, relative};
 use crate::model::reason::Reason;
 use crate::read::{file, rendered};
 use crate::releases::parts::{Part, Parts};
@@ -29,12 +28,8 @@ pub(super) struct Job {
 impl Job {
     /// Returns whether the deployer's fields must be written into a kustomization. For plain files, it is the same to patch their objects.
     pub(super) fn is_edited(&self) -> bool {
-        let mut kustomizations = self
-            .parts
-            .deployed
-            .iter()
-            .filter(|part| part.is_kustomization);
-        kustomizations.next().is_some() && self.folder.changes.needs_build()
+        let mut parts = self.parts.deployed.iter();
+        parts.any(|part| part.is_kustomization) && self.folder.changes.needs_build()
     }
 
     fn home_of(&self, part: &Part) -> usize {
@@ -98,7 +93,7 @@ impl<'a> Builder<'a> {
 
         if part.is_kustomization {
             let input = input(Content::Folder(Renderer::Kustomize, given.clone()));
-            build::load_below(home, &input, &given, Some(&real(&job.root)), self.options)
+            build::load(home, &input, &given, Some(&real(&job.root)), self.options)
         } else {
             file::load(home, &input(Content::File(given.clone())), false)
         }
@@ -107,26 +102,21 @@ impl<'a> Builder<'a> {
     /// Returns the objects of a folder as its deployer applies them.
     pub(super) fn run(&self, job: &Job) -> Outcome {
         let mut outcome = Outcome::default();
-        let changes = &job.folder.changes;
+        let (changes, parts) = (&job.folder.changes, &job.parts.deployed);
         let cannot_build = |part: &Part| {
             part.input.is_some_and(|input| self.has_failed[input])
                 && !self.must_read(job, part)
                 && !self.read.contains_key(&part.path)
         };
 
-        if job.is_edited() && !job.parts.deployed.iter().any(cannot_build) {
+        if job.is_edited() && !parts.iter().any(cannot_build) {
             match self.build_edited(job) {
                 Ok((home, mut built)) => {
                     let objects = std::mem::take(&mut built.objects);
                     outcome.objects = changes.apply_after_build(&objects, home);
                     outcome.is_whole = true;
                     // An input has reported its faults already.
-                    if job
-                        .parts
-                        .deployed
-                        .iter()
-                        .any(|part| self.must_read(job, part))
-                    {
+                    if parts.iter().any(|part| self.must_read(job, part)) {
                         outcome.read = built;
                     }
                     return outcome;
@@ -137,7 +127,7 @@ impl<'a> Builder<'a> {
         }
 
         let mut by_home: Vec<(usize, Vec<Arc<Object>>)> = Vec::new();
-        for part in &job.parts.deployed {
+        for part in parts {
             let objects = match (self.read.get(&part.path), part.input) {
                 (Some(objects), _) => objects.clone(),
                 (None, Some(input)) => self.objects[input].clone(),
@@ -171,10 +161,8 @@ impl<'a> Builder<'a> {
         let given = self.given(job, &job.folder.path);
         let (text, files) = build::build_from(&given, top, &real(&job.root), self.options)?;
         let first = parts.first().ok_or("it has no files")?;
-        let (home, name) = (
-            job.home_of(first),
-            first.input.unwrap_or(job.home_of(first)),
-        );
+        let home = job.home_of(first);
+        let name = first.input.unwrap_or(home);
         Ok((home, rendered::load(home, &self.inputs[name], &text, files)))
     }
 
@@ -182,13 +170,7 @@ impl<'a> Builder<'a> {
     fn given(&self, job: &Job, path: &Path) -> PathBuf {
         match &self.inputs[job.folder.changes.by.input].content {
             Content::File(own) | Content::Folder(_, own) if own.is_absolute() => path.to_owned(),
-            _ => Some(relative(&absolute(Path::new(".")), path))
-                .filter(|path| path.iter().next().is_some())
-                .unwrap_or_else(|| ".".into()),
+            _ => or_here(&relative(&absolute(Path::new(".")), path)).to_owned(),
         }
     }
-}
-
-fn real(path: &Path) -> PathBuf {
-    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
 }

@@ -13,6 +13,7 @@ use rayon::prelude::*;
 
 use crate::kustomize::build::RenderOptions;
 use crate::model::input::Input;
+use crate::model::json::is_custom;
 use crate::model::loaded::Loaded;
 use crate::model::note::NoteKind;
 use crate::model::object::Object;
@@ -129,39 +130,27 @@ impl<'a> Folders<'a> {
             *self.users.entry(folder.path.clone()).or_default() += 1;
         }
 
-        let deployers = objects
-            .iter()
-            .zip(all)
-            .filter(|(_, folders)| !folders.is_empty());
-        let with_inputs = deployers.map(|(object, folders)| {
-            let jobs = folders
-                .into_iter()
-                .map(|folder| self.job(folder, repository));
-            (
-                Arc::clone(object),
-                jobs.flat_map(|job| job.parts.inputs().collect::<Vec<_>>())
-                    .collect(),
-            )
-        });
-        with_inputs.collect()
+        let mut deployers = Vec::new();
+        for (object, folders) in objects.iter().zip(all).filter(|(_, it)| !it.is_empty()) {
+            let mut inputs = Vec::new();
+            for folder in folders {
+                inputs.extend(self.job(folder, repository).parts.inputs());
+            }
+            deployers.push((Arc::clone(object), inputs));
+        }
+        deployers
     }
 
     fn job(&self, folder: Folder, repository: &Repository<'_>) -> Job {
         let by = &folder.changes.by;
-        let root = repository
-            .path(by, "")
-            .unwrap_or_else(|| folder.path.clone());
-        let parts = self
-            .index
-            .parts(&folder, &root, &|path| self.users.contains_key(path));
+        let root = repository.path(by, "").unwrap_or(folder.path.clone());
+        let is_deployed = |path: &Path| self.users.contains_key(path);
+        let parts = self.index.parts(&folder, &root, &is_deployed);
 
         let is_free =
             |input: Option<usize>| input.is_some_and(|input| !self.taken.contains(&input));
         let stays = matches!(folder.files, Files::OfArgo(_))
-            && folder
-                .rank
-                .as_ref()
-                .is_some_and(|rank| rank.position.is_none())
+            && matches!(&folder.rank, Some(rank) if rank.position.is_none())
             && self.users.get(&folder.path).is_none_or(|count| *count == 1)
             && parts.deployed.iter().all(|part| is_free(part.input));
         Job {
@@ -216,11 +205,8 @@ impl<'a> Folders<'a> {
     fn read_parts(&mut self, jobs: &[Job], loaded: &mut [Loaded]) {
         let mut missing = BTreeMap::new();
         for job in jobs.iter().filter(|job| !job.is_edited()) {
-            let parts = job
-                .parts
-                .deployed
-                .iter()
-                .filter(|part| self.builder.must_read(job, part));
+            let parts = job.parts.deployed.iter();
+            let parts = parts.filter(|part| self.builder.must_read(job, part));
             missing.extend(parts.map(|part| (&part.path, (job, part))));
         }
         let read: Vec<_> = missing
@@ -256,14 +242,10 @@ impl<'a> Folders<'a> {
         self.not_entered
             .extend(parts.not_entered.iter().map(|input| (*input, name.clone())));
 
-        for input in folder
-            .changes
-            .components()
-            .filter_map(|component| self.index.unused_component(&component))
-        {
+        let components = folder.changes.components();
+        for input in components.filter_map(|it| self.index.unused_component(&it)) {
             let message = format!("skipped: only a component of the {name}");
-            loaded[input] =
-                Loaded::only_note(input, &self.inputs[input], NoteKind::Skipped, &message);
+            loaded[input] = Loaded::skipped(input, &self.inputs[input], &message);
         }
 
         let taken_before = self.taken.len();
@@ -274,17 +256,13 @@ impl<'a> Folders<'a> {
 
         let is_too_much = self.copies > MAX_COPIES && self.taken.len() == taken_before;
         let failure = if is_too_much {
-            Some(
-                format!(
-                    "folders that are deployed several times have more than {MAX_COPIES} objects"
-                )
-                .into(),
-            )
-        } else if parts.deployed.is_empty() && !parts.has_others {
             let text = format!(
-                "it deploys no file of its folder {}",
-                repository.shown(by, &folder.path)
+                "directories that are deployed several times have more than {MAX_COPIES} objects"
             );
+            Some(text.into())
+        } else if parts.deployed.is_empty() && !parts.has_others {
+            let shown = repository.shown(by, &folder.path);
+            let text = format!("it deploys no file of its directory {shown}");
             Some(Reason::new(Cause::YieldsNothing, text))
         } else {
             outcome.failure
@@ -296,17 +274,12 @@ impl<'a> Folders<'a> {
             return Vec::new();
         }
 
-        let built = parts
-            .deployed
-            .iter()
-            .filter(|part| part.is_kustomization && outcome.is_whole);
-        for input in built.filter_map(|part| part.input) {
+        let built = parts.deployed.iter().filter(|_| outcome.is_whole);
+        for input in built.filter_map(|part| part.input.filter(|_| part.is_kustomization)) {
             forget_failure(&mut loaded[input]);
         }
-        outcome
-            .read
-            .notes
-            .extend(skipped::remove(&mut outcome.objects, by.group()));
+        let notes = skipped::remove(&mut outcome.objects, by.group());
+        outcome.read.notes.extend(notes);
         loaded[by.input].append(outcome.read);
         loaded[by.input].faults.extend(folder.changes.take_faults());
         outcome.objects
@@ -315,34 +288,27 @@ impl<'a> Folders<'a> {
     /// Moves the deployed objects from their own inputs to those that get them. Returns them.
     fn hand_over(&mut self, loaded: &mut [Loaded]) -> Vec<Arc<Object>> {
         // The objects of releases that were rendered meanwhile stay.
-        for &input in self
-            .taken
-            .iter()
-            .filter(|input| self.emptied.insert(**input))
-        {
-            let own: HashSet<_> = self.builder.objects[input]
-                .iter()
-                .map(Arc::as_ptr)
-                .collect();
-            loaded[input]
-                .objects
-                .retain(|object| !own.contains(&Arc::as_ptr(object)));
+        for &input in self.taken.iter().filter(|it| self.emptied.insert(**it)) {
+            let own = self.builder.objects[input].iter();
+            let own: HashSet<_> = own.map(Arc::as_ptr).collect();
+            let objects = &mut loaded[input].objects;
+            objects.retain(|object| !own.contains(&Arc::as_ptr(object)));
         }
 
         // Of two that deploy the same folder to the same place, the last one counts.
         let mut seen = HashSet::new();
         let results = std::mem::take(&mut self.results).into_iter().rev();
         let results = results.filter(|object| {
-            let cluster = object
-                .cluster()
-                .filter(|name| *name != OWN_CLUSTER)
-                .map(str::to_owned);
-            seen.insert((
+            let cluster = object.cluster().filter(|name| *name != OWN_CLUSTER);
+            let document = (
                 object.input,
-                object.identity.clone(),
                 Arc::clone(&object.file),
                 object.fields.index(),
-                cluster,
+            );
+            seen.insert((
+                document,
+                object.identity.clone(),
+                cluster.map(str::to_owned),
             ))
         });
 
@@ -357,44 +323,26 @@ impl<'a> Folders<'a> {
     /// Skips the files that deployers leave out and no other one takes. A file that the user names is judged.
     pub(super) fn skip_left_out(self, loaded: &mut [Loaded]) {
         // Something that Quorate does not see may deploy a folder inside. Without a system of its own, it could only protect those above it.
-        let is_system = |object: &Arc<Object>| {
-            object.identity.kind == "StatefulSet"
-                || object.group().contains('.') && !object.group().ends_with(".k8s.io")
-        };
+        let objects = |input: usize| self.builder.objects[input].iter();
+        let is_system =
+            |it: &Arc<Object>| it.identity.kind == "StatefulSet" || is_custom(it.group());
         let folder = |input: usize| path_of(&self.inputs[input]).parent().map(Path::to_owned);
-        let with_systems = self
-            .not_entered
-            .keys()
-            .filter(|input| self.builder.objects[**input].iter().any(is_system));
-        let with_systems: HashSet<PathBuf> =
-            with_systems.filter_map(|input| folder(*input)).collect();
+        let inputs = self.not_entered.keys().copied();
+        let with_systems = inputs.filter(|input| objects(*input).any(is_system));
+        let with_systems: HashSet<PathBuf> = with_systems.filter_map(folder).collect();
 
-        let has_budget = |input: usize| {
-            self.builder.objects[input]
-                .iter()
-                .any(|object| object.group() == "policy")
-        };
         let not_entered = self.not_entered.iter().filter(|(input, _)| {
-            has_budget(**input)
+            objects(**input).any(|object| object.group() == "policy")
                 && !folder(**input).is_some_and(|folder| with_systems.contains(&folder))
         });
-        let not_entered = not_entered.map(|(input, name)| {
-            (*input, NoteKind::NotJudged, format!("skipped: the {name} does not deploy this file, because it lacks directory.recurse"))
-        });
-        let left_out = self.left_out.iter().map(|(input, name)| {
-            (
-                *input,
-                NoteKind::Skipped,
-                format!("skipped: the {name} does not deploy this file"),
-            )
-        });
+        let reason = ", because it lacks directory.recurse";
+        let not_entered = not_entered.map(|entry| (entry, NoteKind::NotJudged, reason));
+        let left_out = self.left_out.iter().map(|it| (it, NoteKind::Skipped, ""));
 
-        for (position, kind, message) in left_out.chain(not_entered) {
-            let input = &self.inputs[position];
-            let deploys = loaded[position]
-                .objects
-                .iter()
-                .any(|object| object.deploys.get().is_some());
+        for ((&position, name), kind, reason) in left_out.chain(not_entered) {
+            let (input, objects) = (&self.inputs[position], &loaded[position].objects);
+            let deploys = objects.iter().any(|object| object.deploys.get().is_some());
+            let message = format!("skipped: the {name} does not deploy this file{reason}");
             if input.folder.is_some() && !self.taken.contains(&position) && !deploys {
                 loaded[position] = Loaded::only_note(position, input, kind, &message);
             }
@@ -407,10 +355,8 @@ fn take_outermost(waiting: &mut Vec<(Arc<Object>, Vec<usize>)>) -> Vec<Arc<Objec
     let mut deployed_by: HashMap<usize, Vec<Arc<Object>>> = HashMap::new();
     for (deployer, inputs) in &*waiting {
         for input in inputs {
-            deployed_by
-                .entry(*input)
-                .or_default()
-                .push(Arc::clone(deployer));
+            let deployers = deployed_by.entry(*input).or_default();
+            deployers.push(Arc::clone(deployer));
         }
     }
 

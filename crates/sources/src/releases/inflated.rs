@@ -2,6 +2,7 @@
 //!
 //! A trial renders only the chart. Its differences are then made in the built objects, unless the kustomization has changed the same field.
 
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
@@ -15,14 +16,16 @@ use crate::helm::template::HelmOptions;
 use crate::kustomize::inflate::named;
 use crate::model::inflated::InflatedChart;
 use crate::model::input::{Content, Input};
+use crate::model::json::{self, list};
 use crate::model::object::Object;
 use crate::model::paths::{name_of, normal, relative};
 use crate::model::place::Place;
 use crate::model::unsaved;
 use crate::read::rendered;
 use crate::releases::origin::ReleaseFiles;
-use crate::releases::release::{Chart, Release};
-use crate::releases::values::{Given, Holder, Values};
+use crate::releases::release::Release;
+use crate::releases::repository::Chart;
+use crate::releases::values::{Holder, Values};
 
 /// Returns the release of each chart that has rendered some of these objects, with these objects.
 pub(super) fn releases(objects: &[Arc<Object>]) -> Vec<(Release, Vec<Arc<Object>>)> {
@@ -50,7 +53,7 @@ fn inflated_by(object: &Object) -> Option<(&InflatedChart, &Document)> {
 fn release(input: usize, chart: &InflatedChart, kustomization: &Document) -> Option<Release> {
     let pointer = format!("/helmCharts/{}", chart.index);
     let entry = kustomization.value.pointer(&pointer)?;
-    let text = |key: &str| entry[key].as_str().filter(|text| !text.is_empty());
+    let text = |key: &str| json::text(entry, &format!("/{key}"));
     if text("valuesMerge").is_some_and(|mode| mode != "override") {
         return None;
     }
@@ -68,21 +71,14 @@ fn release(input: usize, chart: &InflatedChart, kustomization: &Document) -> Opt
         values.push(file(name)?);
     }
     values.push(inline(entry, &pointer, place.clone()));
-    for name in entry["additionalValuesFiles"]
-        .as_array()
-        .into_iter()
-        .flatten()
-    {
+    for name in list(entry, "/additionalValuesFiles") {
         values.push(file(name.as_str()?)?);
     }
 
+    let namespace = chart.namespace.as_deref().unwrap_or(DEFAULT_NAMESPACE);
     Some(Release {
         name: text("releaseName").unwrap_or("release-name").to_owned(),
-        namespace: chart
-            .namespace
-            .as_deref()
-            .unwrap_or(DEFAULT_NAMESPACE)
-            .to_owned(),
+        namespace: namespace.to_owned(),
         chart: match &chart.local {
             Some(local) => Chart::Folder(local.clone(), shown(&relative(folder, local))),
             None => Chart::Named(named(entry)),
@@ -96,18 +92,10 @@ fn release(input: usize, chart: &InflatedChart, kustomization: &Document) -> Opt
 
 /// Returns `valuesInline` of the entry at `pointer`, also if it is absent.
 fn inline(entry: &Value, pointer: &str, place: Place) -> Values {
-    let value = entry["valuesInline"].clone();
-    let text = if value.is_null() {
-        "{}".to_owned()
-    } else {
-        value.to_string()
-    };
-    Values {
-        value,
-        given: Given::File(text.into_bytes()),
-        holder: Holder::Inline(Arc::clone(&place.file), format!("{pointer}/valuesInline")),
-        place: Arc::new(move |_| place.clone()),
-    }
+    let holder = Holder::Inline(Arc::clone(&place.file), format!("{pointer}/valuesInline"));
+    Values::new(entry["valuesInline"].clone(), holder, move |_| {
+        place.clone()
+    })
 }
 
 /// The objects of a chart before the kustomization has changed them. They are read when the first trial needs them.
@@ -123,12 +111,7 @@ impl Unchanged {
                 content: Content::Text(Vec::new()),
                 folder: None,
             };
-            let files = ReleaseFiles::new(
-                release,
-                &Charts(PathBuf::new()),
-                None,
-                std::collections::HashMap::new(),
-            );
+            let files = ReleaseFiles::new(release, &Charts(PathBuf::new()), HashMap::new());
             rendered::load(built.input, &input, text, files).objects
         })
     }
@@ -162,9 +145,8 @@ impl Unchanged {
             };
             let new = new.iter().find(|new| is_same(new, old))?;
             let value = merged(&object.value(), &old.value(), &new.value());
-            Some(Arc::new(
-                object.creates(object.identity.clone(), Arc::new(value)),
-            ))
+            let changed = object.creates(object.identity.clone(), Arc::new(value));
+            Some(Arc::new(changed))
         };
         let mut all: Vec<_> = built.iter().filter_map(changed).collect();
 
@@ -172,25 +154,19 @@ impl Unchanged {
             return all;
         };
         let old = self.all(release, first);
-        let namespace = built
-            .iter()
-            .find_map(|object| object.identity.namespace.clone());
-        for object in new
-            .iter()
-            .filter(|new| !old.iter().any(|old| is_same(old, new)))
-        {
+        let namespace = built.iter().find_map(|it| it.identity.namespace.clone());
+        let is_added = |new: &&Arc<Object>| !old.iter().any(|old| is_same(old, new));
+        for object in new.iter().filter(is_added) {
             let identity = ObjectRef {
                 namespace: namespace.clone(),
                 ..object.identity.clone()
             };
             let mut value = Value::clone(&object.value());
             if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
-                metadata.remove("namespace");
-                metadata.extend(
-                    namespace
-                        .clone()
-                        .map(|name| ("namespace".to_owned(), name.into())),
-                );
+                match &namespace {
+                    Some(name) => metadata.insert("namespace".to_owned(), name.as_str().into()),
+                    None => metadata.remove("namespace"),
+                };
             }
             all.push(Arc::new(first.creates(identity, Arc::new(value))));
         }

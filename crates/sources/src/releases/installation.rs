@@ -13,8 +13,9 @@ use crate::model::paths::absolute;
 use crate::model::place::Place;
 use crate::releases::inflated::{self, Unchanged};
 use crate::releases::origin::{contents, own_values};
-use crate::releases::release::{Chart, Release};
-use crate::releases::values::{Given, Holder, Values};
+use crate::releases::release::Release;
+use crate::releases::repository::Chart;
+use crate::releases::values::{ForHelm, Holder, Values};
 
 /// A chart with the values of its owner, and the objects that it yields.
 pub struct Installation {
@@ -38,15 +39,22 @@ pub struct Layer {
 }
 
 impl Installation {
+    pub(super) fn new(input: usize, release: Release, objects: Vec<Arc<Object>>) -> Self {
+        Self {
+            deployer: None,
+            objects,
+            input,
+            release,
+            unchanged: None,
+        }
+    }
+
     /// Returns the charts in `helmCharts` that have rendered some of these objects.
     pub(crate) fn of_kustomizations(objects: &[Arc<Object>]) -> impl Iterator<Item = Self> {
         let releases = inflated::releases(objects).into_iter();
         releases.map(|(release, objects)| Self {
-            deployer: None,
-            objects,
-            input: release.place.input,
-            release,
             unchanged: Some(Unchanged::default()),
+            ..Self::new(release.place.input, release, objects)
         })
     }
 
@@ -126,16 +134,12 @@ impl Installation {
         let mut release = self.release.clone();
         // Helm prefers an argument to every file.
         release.values.retain(|values| {
-            !matches!(values.given, Given::Argument(_)) || !replaces(more, &values.value)
+            !matches!(values.for_helm, ForHelm::Argument(_)) || !replaces(more, &values.value)
         });
 
         let place = release.place.clone();
-        release.values.push(Values {
-            value: more.clone(),
-            given: Given::File(more.to_string().into_bytes()),
-            place: Arc::new(move |_| place.clone()),
-            holder: Holder::Chart,
-        });
+        let values = Values::new(more.clone(), Holder::Chart, move |_| place.clone());
+        release.values.push(values);
         release
     }
 }

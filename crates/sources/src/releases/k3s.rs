@@ -13,9 +13,9 @@ use crate::model::json::{list, plain, text, texts};
 use crate::model::object::Object;
 use crate::model::reason::{Cause, Reason};
 use crate::releases::fields::Fields;
-use crate::releases::release::{Chart, Deployed, Release};
-use crate::releases::repository::Repository;
-use crate::releases::values::{Values, entry, escape_commas};
+use crate::releases::release::{Deployed, Release};
+use crate::releases::repository::{Chart, Repository};
+use crate::releases::values::{Values, entry, escape_commas, without_values_of};
 
 const SPEC: Fields = Fields {
     read: &[
@@ -82,13 +82,8 @@ pub(super) fn read(
             value.is_number() || ["true", "false", "null"].contains(&text.to_lowercase().as_str());
         let flag = if is_typed { "--set" } else { "--set-string" };
         let pointer = format!("/spec/set/{}", workload::path::escape(name));
-        values.push(Values::set(
-            object,
-            pointer,
-            flag,
-            name,
-            &escape_commas(&text),
-        ));
+        let text = escape_commas(&text);
+        values.push(Values::set(object, pointer, flag, name, &text));
     }
 
     let namespace = text(spec, "/targetNamespace").or(own_namespace);
@@ -110,16 +105,10 @@ fn chart(spec: &Value) -> Result<ChartName, Reason> {
     if chart.starts_with("oci://") {
         Ok(ChartName::in_registry(chart, version))
     } else if chart.contains('/') {
-        Err(Reason::new(
-            Cause::OtherRepository,
-            format!("its chart {chart} is not in a chart repository"),
-        ))
+        Cause::OtherRepository.fail(format!("its chart {chart} is not in a chart repository"))
     } else {
-        Ok(ChartName::in_repository(
-            text(spec, "/repo").unwrap_or_default(),
-            chart,
-            version,
-        ))
+        let address = text(spec, "/repo").unwrap_or_default();
+        Ok(ChartName::in_repository(address, chart, version))
     }
 }
 
@@ -144,9 +133,7 @@ fn files(
                 Some((holder, (pointer, content))) => {
                     values.push(Values::text(holder, &pointer, &content)?);
                 }
-                None => notes.push(format!(
-                    "checked without the values of the Secret {name}, which cannot be read here"
-                )),
+                None => notes.push(without_values_of("Secret", name)),
             }
         }
     }

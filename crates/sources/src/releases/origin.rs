@@ -1,31 +1,32 @@
 //! Finds the line that a person edits to change a field of a release: the value, the template, or the declaration.
 
 use std::collections::HashMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
-use cluster::resources::Resources;
 use manifest::Source;
 use serde_json::Value;
 
 use crate::helm::charts::Charts;
 use crate::helm::contents::ChartContents;
 use crate::helm::dependencies;
-use crate::helm::template::{self, Templates};
+use crate::helm::template;
+use crate::model::json::{self, is_namespaced, text_of};
 use crate::model::object::Object;
 use crate::model::paths::{name_of, normal};
 use crate::model::place::Place;
 use crate::model::unsaved;
 use crate::read::rendered::RenderedFrom;
-use crate::releases::release::{Chart, Release};
+use crate::releases::release::Release;
+use crate::releases::repository::Chart;
 use crate::releases::values::Values;
 
 /// The chart and the values that the objects of a release come from.
 pub(crate) struct ReleaseFiles {
     release: Release,
     charts: Charts,
-    /// The folder of the chart and its name in reports, if it lies in the repository.
-    folder: Option<(PathBuf, String)>,
+    /// Whether the chart is an input by itself. Its author edits its own templates, but only the values of its dependencies.
+    pub(super) is_chart_itself: bool,
     /// The files of a packed chart.
     files: HashMap<String, String>,
     templates: HashMap<String, Template>,
@@ -51,95 +52,19 @@ impl RenderedFrom for ReleaseFiles {
 
     const IS_CHART: bool = true;
 
+    /// Also puts the object into the namespace of the release.
     fn take_file(&mut self, object: &mut Value, document: &str) -> Option<Template> {
-        self.origin(object, document)
-    }
-
-    fn place(&self, object: &Object, template: &Template, pointer: &str) -> Option<Place> {
-        Some(self.find(&object.value(), template, pointer))
-    }
-}
-
-/// The files of a chart that is an input by itself. Its author edits its own templates, but only the values of its dependencies.
-pub(super) struct ChartFiles {
-    pub(super) own: Templates,
-    pub(super) dependencies: ReleaseFiles,
-}
-
-/// A template of a chart that is an input by itself.
-pub(super) enum ChartTemplate {
-    Own(<Templates as RenderedFrom>::File),
-    OfDependency(Template),
-}
-
-impl RenderedFrom for ChartFiles {
-    type File = ChartTemplate;
-
-    const IS_CHART: bool = true;
-
-    fn take_file(&mut self, object: &mut Value, document: &str) -> Option<ChartTemplate> {
-        let own = self.own.take_file(object, document)?;
-        Some(match template::template_path(document) {
-            Some(path) if path.starts_with("charts/") => {
-                ChartTemplate::OfDependency(self.dependencies.template(path))
-            }
-            _ => ChartTemplate::Own(own),
-        })
-    }
-
-    fn place(&self, object: &Object, template: &ChartTemplate, pointer: &str) -> Option<Place> {
-        match template {
-            ChartTemplate::Own(template) => self.own.place(object, template, pointer),
-            ChartTemplate::OfDependency(template) => {
-                self.dependencies.place(object, template, pointer)
-            }
-        }
-    }
-
-    fn remarks(&self) -> Vec<String> {
-        self.own.remarks()
-    }
-}
-
-impl ReleaseFiles {
-    pub(super) fn new(
-        release: &Release,
-        charts: &Charts,
-        folder: Option<(PathBuf, String)>,
-        files: HashMap<String, String>,
-    ) -> Self {
-        Self {
-            release: release.clone(),
-            charts: Charts(charts.0.clone()),
-            contents: OnceLock::new(),
-            folder,
-            files,
-            templates: HashMap::new(),
-        }
-    }
-
-    /// Returns the template that an object comes from, and puts the object into the namespace of the release. `None`: it is
-    /// a hook that no installation runs.
-    fn origin(&mut self, object: &mut Value, document: &str) -> Option<Template> {
         if template::is_never_installed(object) {
             return None;
         }
-        let text = |key: &str| object.get(key).and_then(Value::as_str).unwrap_or_default();
-        let is_namespaced = Resources::built_in()
-            .resolve(text("apiVersion"), text("kind"), true)
-            .namespaced;
-        if let Some(metadata) = object.get_mut("metadata").and_then(Value::as_object_mut)
-            && is_namespaced
-            // Post renderers get the output of Helm as it is.
+        // Post renderers get the output of Helm as it is.
+        if !self.is_chart_itself
             && self.release.changes.is_none()
-            && metadata
-                .get("namespace")
-                .is_none_or(|name| name.as_str().unwrap_or_default().is_empty())
+            && object["metadata"].is_object()
+            && text_of(&object["metadata"], "namespace").is_empty()
+            && is_namespaced(object)
         {
-            metadata.insert(
-                "namespace".to_owned(),
-                self.release.namespace.as_str().into(),
-            );
+            object["metadata"]["namespace"] = self.release.namespace.as_str().into();
         }
         let path = template::template_path(document).unwrap_or_default();
         if !self.templates.contains_key(path) {
@@ -149,24 +74,45 @@ impl ReleaseFiles {
         self.templates.get(path).cloned()
     }
 
+    fn place(&self, object: &Object, template: &Template, pointer: &str) -> Option<Place> {
+        if self.is_chart_itself && template.subchart.is_empty() {
+            let spot = template::find(&object.value(), &template.source, pointer);
+            return template.is_local.then(|| spot.place(object.input));
+        }
+        Some(self.find(&object.value(), template, pointer))
+    }
+}
+
+impl ReleaseFiles {
+    pub(super) fn new(release: &Release, charts: &Charts, files: HashMap<String, String>) -> Self {
+        Self {
+            release: release.clone(),
+            charts: charts.clone(),
+            contents: OnceLock::new(),
+            is_chart_itself: false,
+            files,
+            templates: HashMap::new(),
+        }
+    }
+
     fn template(&self, path: &str) -> Template {
         let mut parts = path.split('/');
         let mut subchart = String::new();
         while let (Some("charts"), Some(name)) = (parts.next(), parts.next()) {
             subchart = format!("{subchart}/{name}");
         }
-        let local = self.folder.as_ref().and_then(|(folder, shown)| {
+        let read = || {
+            let Chart::Folder(folder, shown) = &self.release.chart else {
+                return None;
+            };
             let file = dependencies::template_file(folder, path);
             let name = normal(&Path::new(shown).join(file.strip_prefix(folder).ok()?));
             Some((name_of(&name), unsaved::read_to_string(file).ok()?))
-        });
+        };
+        let local = read();
         let is_local = local.is_some();
-        let (name, text) = local.unwrap_or_else(|| {
-            (
-                String::new(),
-                self.files.get(path).cloned().unwrap_or_default(),
-            )
-        });
+        let packed = || Some((String::new(), self.files.get(path)?.clone()));
+        let (name, text) = local.or_else(packed).unwrap_or_default();
         Template {
             path: path.to_owned(),
             source: Arc::new(Source::new(&name, text.into())),
@@ -228,41 +174,21 @@ impl ReleaseFiles {
         let mut lines = vec![text];
         // A block may stand in the lines below, and its condition above.
         let around = |line: u32| {
-            template
-                .source
-                .line(line)
-                .map(str::trim)
-                .filter(|text| text.starts_with("{{"))
+            let text = template.source.line(line)?.trim();
+            text.starts_with("{{").then_some(text)
         };
         if text.ends_with(':') {
             lines.extend((line + 1..line + 3).map_while(around));
-            lines.extend(
-                around(line.saturating_sub(1))
-                    .filter(|text| text.contains("with ") || text.contains("if ")),
-            );
+            let above = around(line.saturating_sub(1));
+            lines.extend(above.filter(|text| text.contains("with ") || text.contains("if ")));
         }
-        lines
-            .iter()
-            .flat_map(|line| references(line))
-            .find_map(|reference| {
-                let own = if reference.starts_with("/global/") {
-                    ""
-                } else {
-                    &template.subchart
-                };
-                let pointer = format!("{own}{reference}");
-                let values = layers
-                    .iter()
-                    .rev()
-                    .find(|values| values.value.pointer(&pointer).is_some())?;
-                Some(
-                    values.place(
-                        &rest
-                            .iter()
-                            .fold(pointer, |pointer, token| format!("{pointer}/{token}")),
-                    ),
-                )
-            })
+        lines.into_iter().flat_map(references).find_map(|mut at| {
+            if !at.starts_with("/global/") {
+                at.insert_str(0, &template.subchart);
+            }
+            let values = layers.iter().rfind(|it| it.value.pointer(&at).is_some())?;
+            Some(values.place(&[&[&*at], rest].concat().join("/")))
+        })
     }
 
     /// Returns the place of the only value of the release that has the name and the value of the field. Some charts set their fields in ways
@@ -271,20 +197,12 @@ impl ReleaseFiles {
         let wanted = object
             .pointer(pointer)
             .filter(|value| !value.is_object() && !value.is_array())?;
-        let field = pointer.rsplit('/').next()?.to_lowercase();
-        let name = object
-            .pointer("/metadata/name")
-            .and_then(Value::as_str)
-            .unwrap_or_default()
-            .to_lowercase();
+        let last = |pointer: &str| pointer.rsplit('/').next().unwrap_or("").to_lowercase();
+        let (field, name) = (last(pointer), json::name(object).to_lowercase());
         let mut found = Vec::new();
         for values in layers.iter().rev() {
             search(&values.value, "", &mut |pointer, value| {
-                let key = pointer
-                    .rsplit('/')
-                    .next()
-                    .unwrap_or_default()
-                    .to_lowercase();
+                let key = last(pointer);
                 let is_count = field == "replicas"
                     && ["replicacount", "nodecount", "size"].contains(&key.as_str());
                 if value == wanted && (key == field || is_count) {
@@ -296,13 +214,8 @@ impl ReleaseFiles {
             }
         }
         if found.len() > 1 {
-            let is_about = |pointer: &str| {
-                pointer
-                    .split('/')
-                    .skip(1)
-                    .any(|part| name.contains(&part.to_lowercase()))
-            };
-            found.retain(|(pointer, _)| is_about(pointer));
+            let is_in_name = |part: &str| name.contains(&part.to_lowercase());
+            found.retain(|(pointer, _)| pointer.split('/').skip(1).any(is_in_name));
         }
         match &found[..] {
             [(pointer, values)] => Some(values.place(pointer)),
@@ -339,12 +252,9 @@ pub(super) fn contents(chart: &Chart, charts: &Charts) -> ChartContents {
 /// Returns the values that a line of a template names, as JSON Pointers.
 fn references(line: &str) -> impl Iterator<Item = String> {
     line.split(".Values.").skip(1).map(|rest| {
-        let end = rest
-            .find(|letter: char| {
-                !(letter.is_ascii_alphanumeric() || letter == '.' || letter == '_')
-            })
-            .unwrap_or(rest.len());
-        format!("/{}", rest[..end].trim_end_matches('.').replace('.', "/"))
+        let mut words = rest.split(|it: char| !it.is_ascii_alphanumeric() && !"._".contains(it));
+        let path = words.next().unwrap_or_default().trim_end_matches('.');
+        format!("/{}", path.replace('.', "/"))
     })
 }
 

@@ -7,6 +7,7 @@ use crate::helm::template;
 use crate::kustomize::file::{FILES, is_kustomization};
 use crate::model::input::{Content, Input, Renderer};
 use crate::model::note::NoteKind;
+use crate::model::paths::is_hidden;
 use crate::releases::argo::directory::{Choice, has_marker};
 use crate::releases::flux::ignore::Ignore;
 use crate::releases::release::{Files, Folder};
@@ -139,22 +140,16 @@ impl<'a> Index<'a> {
 
     /// Returns the input that says of the component in a folder that no kustomization uses it.
     pub(super) fn unused_component(&self, folder: &Path) -> Option<usize> {
-        let position = *FILES
-            .iter()
-            .find_map(|name| self.positions.get(&folder.join(name)))?;
-        matches!(
-            self.inputs[position].content,
-            Content::Skipped(NoteKind::NotJudged, _)
-        )
-        .then_some(position)
+        let mut files = FILES.iter().map(|name| folder.join(name));
+        let position = *files.find_map(|file| self.positions.get(&file))?;
+        let content = &self.inputs[position].content;
+        matches!(content, Content::Skipped(NoteKind::NotJudged, _)).then_some(position)
     }
 
     fn kustomization(&self, path: &Path) -> Part {
         let is_built = |position: &usize| {
-            matches!(
-                self.inputs[*position].content,
-                Content::Folder(Renderer::Kustomize, _)
-            )
+            let content = &self.inputs[*position].content;
+            matches!(content, Content::Folder(Renderer::Kustomize, _))
         };
         Part {
             path: path.to_owned(),
@@ -165,18 +160,11 @@ impl<'a> Index<'a> {
 
     /// Returns whether a file in a folder is only skipped because a kustomization elsewhere uses it.
     fn is_part_of_kustomization(&self, position: usize, file: &Path, folder: &Path) -> bool {
-        let is_hidden = file
-            .file_name()
-            .is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
-        let mut above = file
-            .ancestors()
-            .skip(1)
-            .take_while(|above| above.starts_with(folder));
-
-        matches!(
-            self.inputs[position].content,
-            Content::Skipped(NoteKind::Skipped, _)
-        ) && !is_hidden
+        let above = file.ancestors().skip(1);
+        let mut above = above.take_while(|above| above.starts_with(folder));
+        let content = &self.inputs[position].content;
+        matches!(content, Content::Skipped(NoteKind::Skipped, _))
+            && !is_hidden(file)
             && file.is_file()
             && !above.any(|above| above.join(template::FILE).is_file())
     }

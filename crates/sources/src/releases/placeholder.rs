@@ -7,9 +7,10 @@ use serde_json::Value;
 use workload::kind::pod_paths;
 
 use crate::helm::template;
+use crate::model::json::is_custom;
 use crate::model::object::Object;
 use crate::model::value::PLACEHOLDER;
-use crate::releases::values::{Given, Values};
+use crate::releases::values::{ForHelm, Values};
 
 /// The most characters of a parameter's name in its placeholder. The name of a release is short.
 const LENGTH: usize = 24;
@@ -36,12 +37,8 @@ pub(super) fn release_name(name: &str) -> String {
     if template::is_release(name) || !is_in(name) && !name.contains("${") {
         return name.to_owned();
     }
-    as_release_name(
-        &name
-            .replace(PLACEHOLDER, "")
-            .replace("${", "")
-            .replace('}', ""),
-    )
+    let name = name.replace(PLACEHOLDER, "");
+    as_release_name(&name.replace("${", "").replace('}', ""))
 }
 
 /// Returns a text with only the characters and the length that the name of a release can have.
@@ -80,10 +77,7 @@ impl Probe {
         for (key, value) in mapping.as_object().into_iter().flatten() {
             let name = format!("{above}{}", key.replace('.', "\\."));
             self.search(values, value, &defaults[key], &format!("{name}."));
-            if !value
-                .as_str()
-                .is_some_and(|text| text.starts_with(PLACEHOLDER))
-            {
+            if !value.as_str().is_some_and(|it| it.starts_with(PLACEHOLDER)) {
                 continue;
             }
 
@@ -101,7 +95,7 @@ impl Probe {
             };
             self.values.push(Values {
                 value: Value::Null,
-                given: Given::Argument(format!("--set={name}={other}")),
+                for_helm: ForHelm::Argument(format!("--set={name}={other}")),
                 ..values.clone()
             });
             self.names.push(name);
@@ -123,11 +117,8 @@ pub(super) fn keep_independent(objects: &mut Vec<Arc<Object>>, probed: &[Arc<Obj
         .collect();
     objects.retain(|object| !kinds.contains(&true) && !differs(object));
     // A budget without any workload would seem to have a wrong selector.
-    if !kinds.is_empty()
-        && objects
-            .iter()
-            .all(|object| pod_paths(object.group(), &object.identity.kind).is_none())
-    {
+    let has_pods = |it: &Arc<Object>| pod_paths(it.group(), &it.identity.kind).is_some();
+    if !kinds.is_empty() && !objects.iter().any(has_pods) {
         objects.retain(|object| object.group() != "policy");
     }
     !kinds.is_empty()
@@ -137,8 +128,7 @@ pub(super) fn keep_independent(objects: &mut Vec<Arc<Object>>, probed: &[Arc<Obj
 fn specifications(objects: &[Arc<Object>]) -> HashMap<policy::ObjectRef, Value> {
     let matters = |object: &&Arc<Object>| {
         let group = object.group();
-        let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
-        is_custom || group == "policy" || pod_paths(group, &object.identity.kind).is_some()
+        is_custom(group) || group == "policy" || pod_paths(group, &object.identity.kind).is_some()
     };
     let specification = |object: &Arc<Object>| {
         let mut spec = object.value()["spec"].clone();

@@ -3,16 +3,16 @@
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use cluster::resources::Resources;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use crate::kustomize::edit;
 use crate::kustomize::file::Kustomization;
 use crate::kustomize::origin::{follow, operation};
 use crate::kustomize::patch::patch;
 use crate::model::fault::Fault;
-use crate::model::json::{self, is_set, list, text};
-use crate::model::object::{Object, Origin};
+use crate::model::inflated::InflatedChart;
+use crate::model::json::{self, is_namespaced, is_set, list, mapping, text};
+use crate::model::object::{Object, Origin, Written};
 use crate::model::paths::absolute;
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
@@ -205,10 +205,8 @@ impl Changes {
             match self.patch(&patched, fields) {
                 Ok(result) => patched = result,
                 Err(error) => {
-                    let text = format!(
-                        "its objects lack the changes in {}: {error}",
-                        spoken(pointer)
-                    );
+                    let field = spoken(pointer);
+                    let text = format!("its objects lack the changes in {field}: {error}");
                     failures.push(Reason::new(Cause::KustomizeFails, text));
                 }
             }
@@ -228,12 +226,9 @@ impl Changes {
     /// Returns the values of objects as the deployer reads them.
     fn written(&self, objects: &[Arc<Object>]) -> Vec<Arc<Value>> {
         // Flux knows the values of the variables, so their defaults may not count.
-        let value = |object: &Arc<Object>| {
-            let with_variables = object
-                .with_variables
-                .clone()
-                .filter(|_| self.variables.is_some());
-            with_variables.unwrap_or_else(|| object.value())
+        let value = |object: &Arc<Object>| match (&object.with_variables, &self.variables) {
+            (Some(written), Some(_)) => Arc::clone(written),
+            _ => object.value(),
         };
         objects.iter().map(value).collect()
     }
@@ -247,11 +242,8 @@ impl Changes {
         home: usize,
     ) -> Vec<Arc<Object>> {
         let mut applied = Vec::new();
-        for Patched {
-            position,
-            value: patched,
-        } in patched
-        {
+        for object in patched {
+            let (position, patched) = (object.position, object.value);
             // Without a position, a component of the deployer adds the object.
             let object = position.map_or(&self.by, |position| &objects[position]);
             let before =
@@ -312,36 +304,24 @@ impl Changes {
 
     /// Returns the value of an object with the namespace and the metadata that all objects get.
     fn place_in_namespace(&self, value: &Arc<Value>) -> Arc<Value> {
-        let text = |key: &str| value.get(key).and_then(Value::as_str).unwrap_or_default();
-        let is_namespaced = || {
-            Resources::built_in()
-                .resolve(text("apiVersion"), text("kind"), true)
-                .namespaced
-        };
-        let namespace = self.namespace.as_ref().filter(|_| is_namespaced());
-        let is_new = |(_, name): &&(String, String)| match json::text(value, "/metadata/namespace")
-        {
-            Some(own) => !self.keeps_namespaces && own != name,
-            None => true,
+        let namespace = self.namespace.as_ref().map(|(_, name)| name.as_str());
+        let is_new = |name: &&str| {
+            let own = text(value, "/metadata/namespace");
+            own.is_none_or(|own| !self.keeps_namespaces && own != *name) && is_namespaced(value)
         };
         let namespace = namespace.filter(is_new);
         if namespace.is_none() && self.metadata.is_null() {
             return Arc::clone(value);
         }
         let mut value = Value::clone(value);
-        if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
-            metadata
-                .extend(namespace.map(|(_, name)| ("namespace".to_owned(), name.as_str().into())));
-            for field in ["labels", "annotations"] {
-                let Some(more) = self.metadata.get(field).and_then(Value::as_object) else {
-                    continue;
-                };
-                let own = metadata
-                    .entry(field)
-                    .or_insert_with(|| Value::Object(Map::new()));
-                own.as_object_mut()
-                    .into_iter()
-                    .for_each(|own| own.extend(more.clone()));
+        if let (Some(name), Some(metadata)) = (namespace, mapping(&mut value, ["metadata"])) {
+            metadata.insert("namespace".to_owned(), name.into());
+        }
+        for field in ["labels", "annotations"] {
+            if let Some(more) = self.metadata[field].as_object()
+                && let Some(own) = mapping(&mut value, ["metadata", field])
+            {
+                own.extend(more.clone());
             }
         }
         Arc::new(value)
@@ -364,35 +344,25 @@ impl Changes {
         }
 
         // kustomize is slow with many objects, so it gets only those of the kinds that are patched.
-        let is_for = |value: &Value| {
-            !only_patches
-                || kinds.iter().any(|kind| {
-                    kind.as_ref()
-                        .is_none_or(|kind| value["kind"] == kind.as_str())
-                })
+        let is_for = |object: &Patched| {
+            let is_kind = |kind: &str| object.value["kind"] == kind;
+            !only_patches || kinds.iter().any(|kind| kind.as_deref().is_none_or(is_kind))
         };
-        let (chosen, others): (Vec<_>, Vec<_>) = objects
-            .iter()
-            .cloned()
-            .partition(|object| is_for(&object.value));
-        let values: Vec<Value> = chosen
-            .iter()
-            .map(|object| Value::clone(&object.value))
-            .collect();
+        let (chosen, others): (Vec<_>, Vec<_>) = objects.iter().cloned().partition(is_for);
+        let values = Vec::from_iter(chosen.iter().map(|object| Value::clone(&object.value)));
 
-        let patched = patch(&values, &fields, &self.folder)?.into_iter();
-        let patched =
-            patched.map(
-                |(index, value)| match index.and_then(|index| chosen.get(index)) {
-                    // Later steps tell an unchanged value by its address.
-                    Some(before) if *before.value == value => before.clone(),
-                    before => Patched {
-                        position: before.and_then(|before| before.position),
-                        value: Arc::new(as_stored(value)),
-                    },
+        let mut patched = Vec::new();
+        for (index, value) in patch(&values, &fields, &self.folder)? {
+            patched.push(match index.and_then(|index| chosen.get(index)) {
+                // Later steps tell an unchanged value by its address.
+                Some(before) if *before.value == value => before.clone(),
+                before => Patched {
+                    position: before.and_then(|before| before.position),
+                    value: Arc::new(as_stored(value)),
                 },
-            );
-        Ok(patched.chain(others).collect())
+            });
+        }
+        Ok([patched, others].concat())
     }
 
     /// Returns the place in a patch that sets a field of the object `value`.
@@ -401,13 +371,7 @@ impl Changes {
     fn place_in_patch(&self, value: &Value, pointer: &str, must_be_equal: bool) -> Option<Place> {
         let mut best = None;
         for (above, fields) in &self.kustomize {
-            for (index, patch) in fields
-                .get("patches")
-                .and_then(Value::as_array)
-                .into_iter()
-                .flatten()
-                .enumerate()
-            {
+            for (index, patch) in list(fields, "/patches").iter().enumerate() {
                 let Some(text) = patch.get("patch").and_then(Value::as_str) else {
                     continue;
                 };
@@ -442,14 +406,13 @@ impl Changes {
 
     /// Returns the place in the deployer that sets a field of an object which was built with its fields.
     fn place_in_build(&self, value: &Value, pointer: &str) -> Option<Place> {
-        let count = self
-            .kustomize
-            .iter()
+        let is_count =
+            |item: &Value| is_named(item, value) && item["count"] == value["spec"]["replicas"];
+        let edits = self.kustomize.iter();
+        let count = edits
             .filter(|_| pointer == "/spec/replicas")
             .find_map(|(above, fields)| {
-                let index = list(fields, "/replicas").iter().position(|item| {
-                    is_named(item, value) && item["count"] == value["spec"]["replicas"]
-                })?;
+                let index = list(fields, "/replicas").iter().position(is_count)?;
                 Some(self.by.place(&format!("{above}/replicas/{index}")))
             });
         count.or_else(|| self.place_in_patch(value, pointer, true))
@@ -466,7 +429,7 @@ fn unpatched(values: &[Arc<Value>]) -> Vec<Patched> {
 
 /// Returns whether the `name` in a target can be that of an object, which may have got a prefix since.
 fn is_named(target: &Value, object: &Value) -> bool {
-    let own = text(object, "/metadata/name").unwrap_or_default();
+    let own = json::name(object);
     text(target, "/name")
         .is_none_or(|name| own.contains(name) || name.contains(['*', '|', '[', '(']))
 }
@@ -498,31 +461,18 @@ fn sets_same(patch: &Value, object: &Value, pointer: &str) -> bool {
 /// Returns the kind of the objects that a patch is for. `None`: it can be for several.
 fn kind_of(patch: &Value) -> Option<String> {
     let is_plain = |kind: &String| kind.chars().all(|letter| letter.is_ascii_alphanumeric());
-    if let Some(target) = patch.get("target") {
-        return target
-            .get("kind")?
-            .as_str()
-            .map(str::to_owned)
-            .filter(is_plain);
+    let kind = |value: &Value| Some(value["kind"].as_str()?.to_owned());
+    match patch.get("target") {
+        Some(target) => kind(target).filter(is_plain),
+        None => kind(&json::first(patch["patch"].as_str()?)),
     }
-    let text = patch.get("patch")?.as_str()?;
-    let document = manifest::parse("", text.as_bytes())
-        .documents
-        .into_iter()
-        .next()?;
-    document.value.get("kind")?.as_str().map(str::to_owned)
 }
 
 /// Returns whether Flux leaves the variables in an object as they are.
 fn is_left_out(object: &Value) -> bool {
-    let text = |field: &str| {
-        object.pointer(&format!(
-            "/metadata/{field}/kustomize.toolkit.fluxcd.io~1substitute"
-        ))
-    };
-    ["labels", "annotations"]
-        .iter()
-        .any(|field| text(field).is_some_and(|value| value == "disabled"))
+    const KEY: &str = "kustomize.toolkit.fluxcd.io/substitute";
+    let metadata = &object["metadata"];
+    metadata["labels"][KEY] == "disabled" || metadata["annotations"][KEY] == "disabled"
 }
 
 /// An object as something like Flux has changed it.
@@ -540,18 +490,13 @@ struct Changed {
 
 impl Origin for Changed {
     fn place(&self, _: &Object, pointer: &str) -> Place {
-        let Changes {
-            by,
-            namespace,
-            variables,
-            ..
-        } = &*self.changes;
+        let changes = &self.changes;
         let text = self.patched.pointer(pointer).and_then(Value::as_str);
-        if let Some(place) = text.and_then(|text| variables.as_ref()?.place(text)) {
+        if let Some(place) = text.and_then(|text| changes.variables.as_ref()?.place(text)) {
             return place;
         }
-        if let (Some((field, _)), "/metadata/namespace") = (namespace, pointer) {
-            return by.place(field);
+        if let (Some((field, _)), "/metadata/namespace") = (&changes.namespace, pointer) {
+            return changes.by.place(field);
         }
         let Some(before) = &self.before else {
             let place = self.changes.place_in_build(&self.patched, pointer);
@@ -561,26 +506,19 @@ impl Origin for Changed {
             return self.object.place(pointer);
         }
         let followed = follow(&self.patched, before, pointer);
-        let is_same = self
-            .patched
-            .pointer(pointer)
-            .is_none_or(|value| value == followed.value);
-        let patched = if is_same {
-            None
-        } else {
-            self.changes.place_in_patch(&self.patched, pointer, false)
-        };
-        patched.unwrap_or_else(|| {
-            self.object
-                .place(if is_same { pointer } else { &followed.pointer })
-        })
+        let own = self.patched.pointer(pointer);
+        if own.is_none_or(|value| value == followed.value) {
+            return self.object.place(pointer);
+        }
+        let place = changes.place_in_patch(&self.patched, pointer, false);
+        place.unwrap_or_else(|| self.object.place(&followed.pointer))
     }
 
-    fn layers(&self, _: &Object) -> Vec<crate::model::object::Written> {
+    fn layers(&self, _: &Object) -> Vec<Written> {
         self.object.layers()
     }
 
-    fn inflated_by(&self) -> Option<(&crate::model::inflated::InflatedChart, &manifest::Document)> {
+    fn inflated_by(&self) -> Option<(&InflatedChart, &manifest::Document)> {
         self.object.origin.as_ref()?.inflated_by()
     }
 

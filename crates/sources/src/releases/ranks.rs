@@ -18,15 +18,10 @@ impl Ranks {
     pub(super) fn add(&mut self, input: usize, rank: &Rank, objects: &[Arc<Object>]) {
         for object in objects {
             object.cluster.get_or_init(|| Arc::clone(&rank.cluster));
+            if rank.position.is_some() {
+                self.0.push((input, rank.clone(), Arc::clone(object)));
+            }
         }
-        if rank.position.is_none() {
-            return;
-        }
-        self.0.extend(
-            objects
-                .iter()
-                .map(|object| (input, rank.clone(), Arc::clone(object))),
-        );
     }
 
     /// Removes the objects that a later source replaces.
@@ -34,12 +29,8 @@ impl Ranks {
         let key = |(input, rank, object): &(usize, Rank, Arc<Object>)| {
             let mut identity = object.identity.clone();
             object.group().clone_into(&mut identity.api_version);
-            (
-                *input,
-                rank.application.clone(),
-                Arc::clone(&rank.cluster),
-                identity,
-            )
+            let application = (rank.application.clone(), Arc::clone(&rank.cluster));
+            (*input, application, identity)
         };
         let mut last = HashMap::new();
         for entry in &self.0 {
@@ -47,10 +38,8 @@ impl Ranks {
             *position = entry.1.position.max(*position);
         }
 
-        let replaced = self
-            .0
-            .iter()
-            .filter(|entry| last.get(&key(entry)) != Some(&entry.1.position));
+        let entries = self.0.iter();
+        let replaced = entries.filter(|entry| last.get(&key(entry)) != Some(&entry.1.position));
         let replaced: HashSet<_> = replaced.map(|(.., object)| Arc::as_ptr(object)).collect();
         for own in loaded.iter_mut().filter(|_| !replaced.is_empty()) {
             own.objects

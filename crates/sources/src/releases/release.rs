@@ -3,12 +3,12 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::helm::charts::ChartName;
 use crate::helm::template::HelmOptions;
 use crate::model::place::Place;
 use crate::model::reason::Reason;
 use crate::releases::argo::directory::Directory;
 use crate::releases::post_render::Changes;
+use crate::releases::repository::Chart;
 use crate::releases::values::Values;
 
 /// The most releases inside each other: applications can install applications.
@@ -30,17 +30,6 @@ pub(super) struct Release {
     pub(super) place: Place,
     /// The changes that the deployer makes to the objects of the chart.
     pub(super) changes: Option<Arc<Changes>>,
-}
-
-/// The chart of a release.
-#[derive(Clone)]
-pub(super) enum Chart {
-    /// A folder of the repository, and its name in reports.
-    Folder(PathBuf, String),
-    /// A chart of a chart repository.
-    Named(ChartName),
-    /// A packed dependency in the folder `charts` of another chart, and its name.
-    Vendored(PathBuf, String),
 }
 
 /// The things that an object such as a `HelmRelease` deploys.

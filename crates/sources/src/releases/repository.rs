@@ -8,18 +8,17 @@ use std::sync::Arc;
 use serde_json::Value;
 use walkdir::WalkDir;
 
+use crate::helm::charts::ChartName;
+use crate::helm::template;
 use crate::model::input::{Content, Input};
 use crate::model::json::text;
 use crate::model::object::Object;
-use crate::model::paths::{absolute, relative};
+use crate::model::paths::{absolute, is_hidden, relative};
 use crate::model::reason::{Cause, Reason};
 use crate::model::value::PLACEHOLDER;
 
-/// An object that releases can refer to.
-struct Referable {
-    object: Arc<Object>,
-    value: Arc<Value>,
-}
+/// An object that releases can refer to, with its value.
+type Referable = (Arc<Object>, Arc<Value>);
 
 /// The inputs and the files around them.
 pub(super) struct Repository<'a> {
@@ -28,6 +27,17 @@ pub(super) struct Repository<'a> {
     objects: HashMap<(String, String), Vec<Referable>>,
     /// The absolute paths of the inputs.
     paths: BTreeSet<PathBuf>,
+}
+
+/// The chart of a release.
+#[derive(Clone)]
+pub(super) enum Chart {
+    /// A folder of the repository, and its name in reports.
+    Folder(PathBuf, String),
+    /// A chart of a chart repository.
+    Named(ChartName),
+    /// A packed dependency in the folder `charts` of another chart, and its name.
+    Vendored(PathBuf, String),
 }
 
 /// The kinds of the objects that releases refer to.
@@ -52,30 +62,29 @@ pub(super) fn path_of(input: &Input) -> PathBuf {
 
 /// Returns the files and folders at most `depth` levels below a folder, relative to it and sorted. Hidden ones are left out.
 pub(super) fn paths_below(folder: &Path, depth: usize) -> impl Iterator<Item = String> {
-    let entries = WalkDir::new(folder)
-        .min_depth(1)
-        .max_depth(depth)
-        .sort_by_file_name()
-        .into_iter();
-    let entries =
-        entries.filter_entry(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
-    entries.flatten().filter_map(move |entry| {
-        let path = entry.path().strip_prefix(folder).ok()?.to_str()?;
-        Some(path.replace(std::path::MAIN_SEPARATOR, "/"))
-    })
+    let entries = WalkDir::new(folder).min_depth(1).max_depth(depth);
+    let entries = entries.sort_by_file_name().into_iter();
+    let entries = entries.filter_entry(|it| !is_hidden(it.path())).flatten();
+    entries.filter_map(move |entry| Some(slashed(entry.path().strip_prefix(folder).ok()?)))
+}
+
+/// Returns a path as patterns write it, on every system.
+pub(super) fn slashed(path: &Path) -> String {
+    path.to_string_lossy()
+        .replace(std::path::MAIN_SEPARATOR, "/")
+}
+
+/// Returns the reason that a deployer names a file which does not exist.
+pub(super) fn missing(name: &str) -> Reason {
+    let text = format!("its file {name} is not in this repository");
+    Reason::new(Cause::MissingFile, text)
 }
 
 /// Returns the name of the repository at an address.
 fn name_in(address: &str) -> String {
-    let address = address
-        .trim()
-        .trim_end_matches('/')
-        .trim_end_matches(".git");
-    address
-        .rsplit(['/', ':'])
-        .next()
-        .unwrap_or_default()
-        .to_lowercase()
+    let address = address.trim().trim_end_matches('/');
+    let mut names = address.trim_end_matches(".git").rsplit(['/', ':']);
+    names.next().unwrap_or_default().to_lowercase()
 }
 
 impl<'a> Repository<'a> {
@@ -94,14 +103,10 @@ impl<'a> Repository<'a> {
             if let Some(name) = &object.identity.name
                 && KINDS.contains(&kind.as_str())
             {
-                let same_name = self
-                    .objects
-                    .entry((kind.clone(), name.clone()))
-                    .or_default();
-                same_name.push(Referable {
-                    object: Arc::clone(object),
-                    value: object.value(),
-                });
+                let entry = self.objects.entry((kind.clone(), name.clone()));
+                entry
+                    .or_default()
+                    .push((Arc::clone(object), object.value()));
             }
         }
     }
@@ -114,23 +119,15 @@ impl<'a> Repository<'a> {
         name: &str,
         namespace: Option<&str>,
     ) -> Option<(&Arc<Object>, &Value)> {
+        let names = |input: usize| Path::new(&self.inputs[input].name).iter();
         let near = |input: usize| {
-            let (own, other) = (
-                Path::new(&self.inputs[from.input].name),
-                Path::new(&self.inputs[input].name),
-            );
-            own.iter()
-                .zip(other.iter())
-                .take_while(|(a, b)| a == b)
-                .count()
+            let both = names(from.input).zip(names(input));
+            both.take_while(|(a, b)| a == b).count()
         };
         // A kustomization may set the namespace later.
         let fits = |own: Option<&str>| own.is_none() || namespace.is_none() || own == namespace;
-        let found = self
-            .objects
-            .get(&(kind.to_owned(), name.to_owned()))?
-            .iter()
-            .map(|found| (&found.object, &*found.value));
+        let found = self.objects.get(&(kind.to_owned(), name.to_owned()))?;
+        let found = found.iter().map(|(object, value)| (object, &**value));
         let found = found.filter(|(object, _)| fits(object.identity.namespace.as_deref()));
         found.max_by_key(|(object, _)| (object.input == from.input, near(object.input)))
     }
@@ -142,21 +139,35 @@ impl<'a> Repository<'a> {
         reference: &Value,
     ) -> Option<(&Arc<Object>, &Value)> {
         let namespace = text(reference, "/namespace").or(from.identity.namespace.as_deref());
-        self.find(
-            from,
-            text(reference, "/kind")?,
-            text(reference, "/name")?,
-            namespace,
-        )
+        let (kind, name) = (text(reference, "/kind")?, text(reference, "/name")?);
+        self.find(from, kind, name, namespace)
+    }
+
+    /// Returns the chart in a directory, with its name in reports.
+    pub(super) fn chart(&self, from: &Object, folder: PathBuf) -> Chart {
+        let shown = self.shown(from, &folder);
+        Chart::Folder(folder, shown)
+    }
+
+    /// Returns the chart that `from` names, if it is in the directory that was found for it.
+    pub(super) fn local_chart(
+        &self,
+        from: &Object,
+        name: &str,
+        found: Option<PathBuf>,
+    ) -> Result<Chart, Reason> {
+        let Some(folder) = found.filter(|folder| folder.join(template::FILE).is_file()) else {
+            let text = format!("its chart {name} is not a directory of this repository");
+            return Cause::OtherRepository.fail(text);
+        };
+        Ok(self.chart(from, folder))
     }
 
     /// Returns a folder of the repository whose files the inputs have.
     pub(super) fn checked_folder(&self, from: &Object, path: &str) -> Result<PathBuf, Reason> {
         let Some(folder) = self.path(from, path) else {
-            return Err(Reason::new(
-                Cause::OtherRepository,
-                format!("its folder {path} is not in this repository"),
-            ));
+            let text = format!("its directory {path} is not in this repository");
+            return Cause::OtherRepository.fail(text);
         };
         self.check_covered(from, &folder)?;
         Ok(folder)
@@ -169,7 +180,7 @@ impl<'a> Repository<'a> {
         }
         let shown = self.shown(from, folder);
         let text = format!(
-            "its folder is not among the checked paths; to check it, run `quorate check {shown}`"
+            "its directory is not among the checked paths; to check it, run `quorate check {shown}`"
         );
         Err(Reason::new(Cause::MissingFile, text))
     }
@@ -178,29 +189,18 @@ impl<'a> Repository<'a> {
     pub(super) fn path(&self, from: &Object, path: &str) -> Option<PathBuf> {
         let input = &self.inputs[from.input];
         let own = path_of(input);
-        let root = own
-            .ancestors()
-            .find(|folder| folder.join(".git").exists())
-            .map(Path::to_owned);
+        let root = own.ancestors().find(|folder| folder.join(".git").exists());
         let named = || {
-            [".", input.folder.as_deref()?]
-                .map(|folder| absolute(Path::new(folder)))
-                .into_iter()
-                .find(|folder| own.starts_with(folder))
+            let folders = [".", input.folder.as_deref()?].map(|it| absolute(Path::new(it)));
+            folders.into_iter().find(|folder| own.starts_with(folder))
         };
-        let root = root
-            .or_else(named)
-            .or_else(|| own.parent().map(Path::to_owned))?;
+        let root = root.map(Path::to_owned).or_else(named);
+        let root = root.or_else(|| own.parent().map(Path::to_owned))?;
         let path = path.trim_start_matches('/');
         // A part of a repository may lie in a folder of another one.
-        let mut folders: Vec<&Path> = own
-            .ancestors()
-            .filter(|folder| folder.starts_with(&root))
-            .collect();
-        folders.reverse();
-        folders
-            .into_iter()
-            .find_map(|folder| Self::inside(&root, &folder.join(path)))
+        let folders = Vec::from_iter(own.ancestors().filter(|folder| folder.starts_with(&root)));
+        let mut paths = folders.iter().rev().map(|folder| folder.join(path));
+        paths.find_map(|path| Self::inside(&root, &path))
     }
 
     /// Returns the absolute path if it exists and no link leads out of the folder `root`.
@@ -228,10 +228,8 @@ impl<'a> Repository<'a> {
     /// Returns whether the path of an address has the name of the repository with the object `from`, or that of its folder.
     pub(super) fn is_named_in(&self, from: &Object, address: &str) -> bool {
         let names = self.names(from);
-        address
-            .split('/')
-            .skip(3)
-            .any(|part| names.contains(&part.to_lowercase()))
+        let mut parts = address.split('/').skip(3);
+        parts.any(|part| names.contains(&part.to_lowercase()))
     }
 
     /// Returns the names of the remotes and of the folder of the repository with the object `from`.
@@ -243,17 +241,12 @@ impl<'a> Repository<'a> {
 
     /// Returns the names of the remotes of the repository with the object `from`.
     fn remotes(&self, from: &Object) -> Vec<String> {
-        let config = self
-            .path(from, "")
-            .and_then(|root| fs::read_to_string(root.join(".git/config")).ok());
+        let root = self.path(from, "");
+        let config = root.and_then(|root| fs::read_to_string(root.join(".git/config")).ok());
         let lines = config.iter().flat_map(|config| config.lines());
-        let addresses = lines.filter_map(|line| {
-            line.trim()
-                .strip_prefix("url")?
-                .trim_start()
-                .strip_prefix('=')
-        });
-        addresses.map(name_in).collect()
+        let settings = lines.filter_map(|line| line.split_once('='));
+        let addresses = settings.filter(|(key, _)| key.trim() == "url");
+        addresses.map(|(_, address)| name_in(address)).collect()
     }
 
     /// Returns a file beside another one, such as a file with values in the folder of a chart.
@@ -285,11 +278,8 @@ impl<'a> Repository<'a> {
 
     /// Returns whether the inputs have what lies in a folder.
     fn covers(&self, folder: &Path) -> bool {
-        let is_inside = self
-            .paths
-            .range(folder.to_owned()..)
-            .next()
-            .is_some_and(|path| path.starts_with(folder));
+        let next = self.paths.range(folder.to_owned()..).next();
+        let is_inside = next.is_some_and(|path| path.starts_with(folder));
         is_inside || folder.ancestors().any(|above| self.paths.contains(above))
     }
 }

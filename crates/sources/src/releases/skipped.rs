@@ -30,18 +30,16 @@ pub(super) fn remove(objects: &mut Vec<Arc<Object>>, group: &str) -> Vec<Note> {
             ARGO if protects => by_argo(&object.value()["metadata"]).map(|key| ("Argo CD", key)),
             _ => None,
         };
-        notes.extend(mark.map(|(deployer, key)| Note {
-            kind: if protects {
+        if let Some((deployer, key)) = mark {
+            let kind = if protects {
                 NoteKind::NotJudged
             } else {
                 NoteKind::Skipped
-            },
-            place: object.place(""),
-            object: Some(object.identity.clone()),
-            message: format!(
-                "skipped: because of {key}, {deployer} does not keep it in the cluster"
-            ),
-        }));
+            };
+            let message =
+                format!("skipped: because of {key}, {deployer} does not keep it in the cluster");
+            notes.push(object.note(kind, message));
+        }
         mark.is_none()
     });
     notes

@@ -7,10 +7,11 @@ use serde_json::json;
 
 use crate::helm::charts::unpack;
 use crate::helm::dependencies;
-use crate::model::json::{merge, parse, read};
+use crate::model::json::{first, merge, read};
 use crate::model::paths::{absolute, name_of, normal};
 use crate::model::unsaved;
-use crate::releases::release::{Chart, Release};
+use crate::releases::release::Release;
+use crate::releases::repository::Chart;
 use crate::releases::values::Values;
 
 /// The files of a dependency that decide whether Helm renders it.
@@ -51,16 +52,8 @@ pub(super) fn of(release: &Release) -> Subcharts {
             }
             (None, Some(file)) => {
                 let files = unpack(file);
-                let read = |name| {
-                    files
-                        .get(name)
-                        .and_then(|text| parse(text))
-                        .unwrap_or_default()
-                };
-                (
-                    Chart::Vendored(absolute(file), shown(file)),
-                    FILES.map(read),
-                )
+                let content = FILES.map(|name| files.get(name).map(first).unwrap_or_default());
+                (Chart::Vendored(absolute(file), shown(file)), content)
             }
             (None, None) => continue,
         };
@@ -89,6 +82,7 @@ pub(super) fn of(release: &Release) -> Subcharts {
             ..release.clone()
         };
         own.options.replaces_defaults = false;
+        own.options.left_out.clear();
         // A packed chart has no file to edit, and a chart that is an input by itself has no declaration.
         if dependency.folder.is_none() && own.place.location.is_none() {
             let values = own.values.first().map(|values| values.place(""));

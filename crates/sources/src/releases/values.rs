@@ -4,7 +4,8 @@ use std::collections::HashMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use manifest::{Document, Location};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use manifest::Location;
 use serde_json::{Map, Value};
 
 use crate::model::object::Object;
@@ -18,7 +19,7 @@ use crate::releases::repository::Repository;
 #[derive(Clone)]
 pub(super) struct Values {
     pub(super) value: Value,
-    pub(super) given: Given,
+    pub(super) for_helm: ForHelm,
     pub(super) place: Arc<dyn Fn(&str) -> Place + Send + Sync>,
     pub(super) holder: Holder,
 }
@@ -42,7 +43,7 @@ pub enum Holder {
 
 /// How Helm gets the values.
 #[derive(Clone)]
-pub(super) enum Given {
+pub(super) enum ForHelm {
     /// As a file with this text.
     File(Vec<u8>),
     /// As files of the packed chart.
@@ -79,6 +80,21 @@ impl PackedFiles {
 }
 
 impl Values {
+    /// Returns values that Helm gets as a file of JSON. `place` finds the value at a JSON Pointer.
+    pub(super) fn new(
+        value: Value,
+        holder: Holder,
+        place: impl Fn(&str) -> Place + Send + Sync + 'static,
+    ) -> Self {
+        let text = value.is_object().then(|| value.to_string());
+        Self {
+            for_helm: ForHelm::File(text.unwrap_or_else(|| "{}".to_owned()).into_bytes()),
+            value,
+            holder,
+            place: Arc::new(place),
+        }
+    }
+
     /// Returns the values in a field of `part`, which is the field at `above` of an object.
     pub(super) fn field(
         object: &Arc<Object>,
@@ -86,71 +102,59 @@ impl Values {
         above: &str,
         field: &str,
     ) -> Option<Self> {
-        let value = part
-            .pointer(field)
-            .filter(|value| value.is_object())?
-            .clone();
+        let value = part.pointer(field).filter(|value| value.is_object())?;
         let (object, pointer) = (Arc::clone(object), format!("{above}{field}"));
-        let given = Given::File(value.to_string().into_bytes());
-        Some(Self {
-            value,
-            given,
-            holder: Holder::Field(Arc::clone(&object), pointer.clone()),
-            place: Arc::new(move |inside| object.place(&format!("{pointer}{inside}"))),
-        })
+        let holder = Holder::Field(Arc::clone(&object), pointer.clone());
+        let place = move |inside: &str| object.place(&format!("{pointer}{inside}"));
+        Some(Self::new(value.clone(), holder, place))
     }
 
     /// Returns the values in a text, which the field at `pointer` of an object has.
     pub(super) fn text(object: &Arc<Object>, pointer: &str, text: &str) -> Result<Self, Reason> {
-        let document = parse("", text.as_bytes()).map_err(|problem| {
-            format!(
-                "the values in {} are no YAML: {problem}",
-                pointer.trim_start_matches('/').replace('/', ".")
-            )
-        })?;
+        let name = pointer.trim_start_matches('/').replace('/', ".");
         let (object, pointer) = (Arc::clone(object), pointer.to_owned());
-        let value = document
-            .as_ref()
-            .map(|document| document.value.clone())
-            .unwrap_or_default();
         let holder = Holder::Text(Arc::clone(&object), pointer.clone());
         let block = Block::of(&object, &pointer, text);
-        let place = move |inside: &str| {
-            block.place(
-                &object,
-                &pointer,
-                document.as_ref().map(|document| document.locate(inside)),
-            )
-        };
-        Ok(Self {
-            value,
-            given: Given::File(text.as_bytes().to_vec()),
-            holder,
-            place: Arc::new(place),
-        })
+        let place = move |location| block.place(&object, &pointer, location);
+        Self::parse(&name, text.into(), holder, place)
     }
 
     /// Returns the values in a file. `name` is its name in reports.
     pub(super) fn file(input: usize, name: &str, text: Vec<u8>) -> Result<Self, Reason> {
-        let document = parse(name, &text)
-            .map_err(|problem| format!("the values in {name} are no YAML: {problem}"))?;
-        let value = document
-            .as_ref()
-            .map(|document| document.value.clone())
-            .unwrap_or_default();
-        let name: Arc<str> = Arc::from(name);
-        let holder = Holder::File(Arc::clone(&name));
-        let place = move |inside: &str| Place {
-            input,
-            file: Arc::clone(&name),
-            location: document.as_ref().map(|document| document.locate(inside)),
-            kustomizations: Vec::new(),
+        let file = Place::whole(input, name);
+        let place = move |location| Place {
+            location,
+            ..file.clone()
         };
+        Self::parse(name, text, Holder::File(name.into()), place)
+    }
+
+    /// Returns the values in YAML, which may be empty. `name` names it in errors, and `place` turns its lines into those of a file.
+    fn parse(
+        name: &str,
+        text: Vec<u8>,
+        holder: Holder,
+        place: impl Fn(Option<Location>) -> Place + Send + Sync + 'static,
+    ) -> Result<Self, Reason> {
+        let mut first = None;
+        let problems = manifest::parse_each(name, &text, |document| {
+            first.get_or_insert(document.into_parts());
+        });
+        if let Some(problem) = problems.first() {
+            let error = if problem.is_foreign {
+                "they must be a mapping"
+            } else {
+                &problem.message
+            };
+            let line = problem.line;
+            return Err(format!("the values in {name} are no YAML: line {line}: {error}").into());
+        }
+        let (value, fields) = first.unzip();
         Ok(Self {
-            value,
-            given: Given::File(text),
+            value: value.unwrap_or_default(),
+            for_helm: ForHelm::File(text),
             holder,
-            place: Arc::new(place),
+            place: Arc::new(move |inside| place(fields.as_ref().map(|it| it.locate(inside)))),
         })
     }
 
@@ -161,30 +165,25 @@ impl Values {
         repository: &Repository<'_>,
     ) -> Result<Self, Reason> {
         let name = repository.shown(deployer, file);
-        let text = unsaved::read(file).map_err(|_| {
-            Reason::new(
-                Cause::MissingFile,
-                format!("its file {name} cannot be read"),
-            )
-        })?;
+        let Ok(text) = unsaved::read(file) else {
+            return Cause::MissingFile.fail(format!("its file {name} cannot be read"));
+        };
         Self::file(deployer.input, &name, text)
     }
 
     /// Returns the values in a file of the packed chart.
     pub(super) fn packed(object: &Arc<Object>, name: &str, is_optional: bool) -> Self {
         let object = Arc::clone(object);
-        let given = Given::Packed(PackedFiles {
-            pattern: name
-                .trim_start_matches("./")
-                .trim_start_matches('/')
-                .to_owned(),
-            is_optional,
-        });
+        let pattern = name
+            .trim_start_matches("./")
+            .trim_start_matches('/')
+            .to_owned();
         Self {
-            value: Value::Null,
-            holder: Holder::Chart,
-            given,
-            place: Arc::new(move |_| object.place("")),
+            for_helm: ForHelm::Packed(PackedFiles {
+                pattern,
+                is_optional,
+            }),
+            ..Self::new(Value::Null, Holder::Chart, move |_| object.place(""))
         }
     }
 
@@ -192,13 +191,8 @@ impl Values {
     pub(super) fn single(object: &Arc<Object>, pointer: String, name: &str, value: Value) -> Self {
         let nested = keys(name).into_iter().rev().fold(value, nest);
         let object = Arc::clone(object);
-        let given = Given::File(nested.to_string().into_bytes());
-        Self {
-            value: nested,
-            holder: Holder::Single(Arc::clone(&object), pointer.clone()),
-            given,
-            place: Arc::new(move |_| object.place(&pointer)),
-        }
+        let holder = Holder::Single(Arc::clone(&object), pointer.clone());
+        Self::new(nested, holder, move |_| object.place(&pointer))
     }
 
     /// Returns one value that Helm gets by `--set` or a similar flag, which has its own rules for types and lists.
@@ -211,7 +205,7 @@ impl Values {
     ) -> Self {
         let typed = serde_json::from_str(text).ok().filter(|_| flag == "--set");
         Self {
-            given: Given::Argument(format!("{flag}={name}={text}")),
+            for_helm: ForHelm::Argument(format!("{flag}={name}={text}")),
             ..Self::single(object, pointer, name, typed.unwrap_or_else(|| text.into()))
         }
     }
@@ -223,22 +217,14 @@ impl Values {
 
     /// Returns the part of the values that a subchart gets.
     pub(super) fn of_subchart(&self, name: &str) -> Option<Self> {
-        let mut value = self
-            .value
-            .get(name)
-            .cloned()
-            .unwrap_or_else(|| Value::Object(Map::new()));
-        if let (Some(global), Some(fields)) = (self.value.get("global"), value.as_object_mut()) {
+        let mut value = self.value.get(name).cloned().unwrap_or(Map::new().into());
+        let fields = value.as_object_mut()?;
+        if let Some(global) = self.value.get("global") {
             fields.entry("global").or_insert_with(|| global.clone());
         }
         let (place, name) = (Arc::clone(&self.place), name.to_owned());
-        let given = Given::File(value.to_string().into_bytes());
-        value.is_object().then(|| Self {
-            value,
-            given,
-            holder: Holder::Chart,
-            place: Arc::new(move |inside| place(&format!("/{name}{inside}"))),
-        })
+        let place = move |inside: &str| place(&format!("/{name}{inside}"));
+        Some(Self::new(value, Holder::Chart, place))
     }
 }
 
@@ -251,16 +237,17 @@ pub(super) fn entry(object: &Value, key: &str) -> Option<(String, String)> {
     }
 
     let content = if object["kind"] == "Secret" && field == "data" {
-        // The parser of YAML knows base64.
-        let content = content.replace(char::is_whitespace, "");
-        let decoded = manifest::parse("", format!("text: !!binary '{content}'").as_bytes());
-        decoded.documents.first()?.value["text"]
-            .as_str()?
-            .to_owned()
+        let bytes = BASE64_STANDARD.decode(content.replace(char::is_whitespace, ""));
+        String::from_utf8_lossy(&bytes.ok()?).into_owned()
     } else {
         content.to_owned()
     };
     Some((format!("/{field}/{}", workload::path::escape(key)), content))
+}
+
+/// Returns the note that a release is checked without the values in a `ConfigMap` or `Secret`.
+pub(super) fn without_values_of(kind: &str, name: &str) -> String {
+    format!("checked without the values of the {kind} {name}, which cannot be read here")
 }
 
 /// Returns a text as `--set` needs it: a comma would begin the next value.
@@ -289,10 +276,7 @@ fn keys(name: &str) -> Vec<Step> {
                     keys.push(Step::Field(std::mem::take(&mut field)));
                 }
                 if character == '[' {
-                    let index: String = characters
-                        .by_ref()
-                        .take_while(|digit| *digit != ']')
-                        .collect();
+                    let index = String::from_iter(characters.by_ref().take_while(|it| *it != ']'));
                     keys.push(Step::Item(index.parse().unwrap_or_default()));
                 }
             }
@@ -322,12 +306,8 @@ pub(super) struct Block(bool);
 impl Block {
     pub(super) fn of(object: &Object, pointer: &str, text: &str) -> Self {
         // A block can have a single line.
-        let header = object.document().and_then(|_| {
-            object
-                .fields
-                .source()
-                .line(object.fields.locate(pointer).line)
-        });
+        let line = |_| object.source().line(object.fields.locate(pointer).line);
+        let header = object.document().and_then(line);
         let has_header =
             header.is_some_and(|line| line.trim_end_matches(['-', '+', ' ']).ends_with('|'));
         Self(text.contains('\n') || has_header)
@@ -341,21 +321,6 @@ impl Block {
             location.column += own.column + 1;
         }
         place
-    }
-}
-
-/// Returns the mapping in a text; `None` if it has none.
-fn parse(name: &str, text: &[u8]) -> Result<Option<Document>, String> {
-    let mut first = None;
-    let problems = manifest::parse_each(name, text, |document| {
-        first.get_or_insert(document);
-    });
-    match problems.into_iter().next() {
-        Some(problem) if problem.is_foreign => {
-            Err(format!("line {}: they must be a mapping", problem.line))
-        }
-        Some(problem) => Err(format!("line {}: {}", problem.line, problem.message)),
-        None => Ok(first),
     }
 }
 

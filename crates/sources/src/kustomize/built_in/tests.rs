@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use super::*;
 use crate::kustomize::build::run_kustomize;
+use crate::model::json::{all, name};
+use crate::tests::Directory;
 
 const FILES: [(&str, &str); 12] = [
     (
@@ -105,26 +107,17 @@ spec:
 
 /// Returns the text of kustomize without the hashes in the names of what it generates.
 fn without_hashes(text: Vec<u8>) -> String {
-    let objects = manifest::parse("", &text).documents;
-    let text = String::from_utf8(text).unwrap();
-    let names = objects.iter().filter(|document| {
-        document.value["kind"] == "ConfigMap" || document.value["kind"] == "Secret"
-    });
-    names.fold(text, |text, object| match object.value["metadata"]["name"]
-        .as_str()
-        .unwrap()
-        .rsplit_once('-')
-    {
-        Some((name, hash))
-            if hash.len() == 10
-                && hash
-                    .chars()
-                    .all(|letter| "2456789bcdfghkmt".contains(letter)) =>
+    let mut text = String::from_utf8(text).unwrap();
+    for object in all(&text) {
+        if matches!(text_of(&object, "kind"), "ConfigMap" | "Secret")
+            && let Some((plain, hash)) = name(&object).rsplit_once('-')
+            && hash.len() == 10
+            && hash.chars().all(|it| "2456789bcdfghkmt".contains(it))
         {
-            text.replace(&format!("{name}-{hash}"), name)
+            text = text.replace(name(&object), plain);
         }
-        _ => text,
-    })
+    }
+    text
 }
 
 /// Removes the line ends in all texts. Kustomize adds some, and removes others.
@@ -140,44 +133,37 @@ fn remove_line_ends(value: &mut Value) {
 /// Returns the objects that Quorate judges, and the data in `ConfigMaps`, as this file and as kustomize build them. `None`: one of them cannot.
 fn both(folder: &Path) -> Option<[BTreeMap<String, Value>; 2]> {
     let plain = build(folder, true, folder, operators::may_matter)?;
-    let scratch = tempfile::tempdir().unwrap();
-    let around = fs::canonicalize(scratch.path()).unwrap();
+    let around = Directory::new(&[]);
     let key = if Kustomization::read(folder)?.is_component() {
         "components"
     } else {
         "resources"
     };
-    let resources = json!({ key: [crate::model::paths::relative(&around, folder)] });
-    let kustomize = run_kustomize(&around, resources, true, &Default::default).ok()?;
-    Some(
-        [String::from_utf8(plain).unwrap(), without_hashes(kustomize)].map(|text| {
-            let objects = manifest::parse("", text.as_bytes())
-                .documents
-                .into_iter()
-                .map(|document| document.value);
-            let objects = objects
-                .filter(|object| {
-                    is_judged(object, operators::may_matter) || object["kind"] == "ConfigMap"
-                })
-                .map(|mut object| {
-                    let annotations = object["metadata"]["annotations"].as_object_mut().unwrap();
-                    annotations.remove(ORIGIN);
-                    let name = format!(
-                        "{} {} {}",
-                        object["kind"], object["metadata"]["namespace"], object["metadata"]["name"]
-                    );
-                    let entries = object["data"].as_object().cloned().unwrap_or_default();
-                    let mut object = if is_judged(&object, operators::may_matter) {
-                        object
-                    } else {
-                        entries.into()
-                    };
-                    remove_line_ends(&mut object);
-                    (name, object)
-                });
-            objects.collect()
-        }),
-    )
+    let resources = json!({ key: [crate::model::paths::relative(&around.root, folder)] });
+    let kustomize = run_kustomize(&around.root, resources, true, &Default::default).ok()?;
+    let objects = |text: String| all(text).into_iter().filter_map(compared).collect();
+    Some([String::from_utf8(plain).unwrap(), without_hashes(kustomize)].map(objects))
+}
+
+/// Returns the name of an object and the part of it that is compared, if there is one.
+fn compared(mut object: Value) -> Option<(String, Value)> {
+    mapping(&mut object, ["metadata", "annotations"])?.remove(ORIGIN);
+    let (kind, namespace) = (&object["kind"], &object["metadata"]["namespace"]);
+    let name = format!("{kind} {namespace} {}", name(&object));
+    if object["kind"] == "ConfigMap" {
+        object = mapping(&mut object, ["data"])?.clone().into();
+    } else if !is_judged(&object, operators::may_matter) {
+        return None;
+    }
+    remove_line_ends(&mut object);
+    Some((name, object))
+}
+
+/// Returns whether a kustomization with the file `a.yaml` and these fields is built without kustomize.
+fn is_built_in(object: &str, fields: &str) -> bool {
+    let kustomization = format!("resources: [a.yaml]\n{fields}\n");
+    let folder = Directory::new(&[("kustomization.yaml", &kustomization), ("a.yaml", object)]);
+    build(&folder.root, true, &folder.root, operators::may_matter).is_some()
 }
 
 #[test]
@@ -185,12 +171,8 @@ fn the_result_is_that_of_kustomize() {
     if !corpus::has_program(&["kustomize", "kubectl"]) {
         return;
     }
-    let folder = tempfile::tempdir().unwrap();
-    let root = fs::canonicalize(folder.path()).unwrap();
-    for (name, text) in FILES {
-        fs::create_dir_all(root.join(name).parent().unwrap()).unwrap();
-        fs::write(root.join(name), text).unwrap();
-    }
+    let folder = Directory::new(&FILES);
+    let root = &folder.root;
     let target = "target: { kind: StatefulSet, name: zk|other }";
     for fields in [
             "namespace: prod".to_owned(),
@@ -232,31 +214,17 @@ fn services_that_rules_look_up_are_changed_by_kustomize() {
         ("namePrefix: ''\nnameSuffix: -a", false),
         (&*format!("patches: [{{ patch: '{patch}' }}]"), false),
     ] {
-        let folder = tempfile::tempdir().unwrap();
-        fs::write(
-            folder.path().join("kustomization.yaml"),
-            format!("resources: [a.yaml]\n{more}\n"),
-        )
-        .unwrap();
-        fs::write(folder.path().join("a.yaml"), service).unwrap();
-        assert_eq!(
-            build(folder.path(), true, folder.path(), operators::may_matter).is_some(),
-            is_plain,
-            "{more}"
-        );
+        assert_eq!(is_built_in(service, more), is_plain, "{more}");
     }
 }
 
 #[test]
 fn files_from_elsewhere_are_left_to_kustomize() {
-    let around = tempfile::tempdir().unwrap();
-    let root = fs::canonicalize(around.path()).unwrap();
-    fs::create_dir(root.join("own")).unwrap();
-    fs::write(root.join("secret.txt"), "a").unwrap();
     let text = "configMapGenerator: [{ name: a, files: [../secret.txt] }]";
-    fs::write(root.join("own/kustomization.yaml"), text).unwrap();
-    assert!(build(&root.join("own"), false, &root, operators::may_matter).is_none());
-    assert!(build(&root.join("own"), true, &root, operators::may_matter).is_some());
+    let folder = Directory::new(&[("secret.txt", "a"), ("own/kustomization.yaml", text)]);
+    let root = &folder.root;
+    assert!(build(&root.join("own"), false, root, operators::may_matter).is_none());
+    assert!(build(&root.join("own"), true, root, operators::may_matter).is_some());
 }
 
 #[test]
@@ -268,45 +236,9 @@ fn kustomize_reads_words_for_booleans() {
         ("a: 'on'", true),
         ("a: true", true),
     ] {
-        let folder = tempfile::tempdir().unwrap();
-        fs::write(
-            folder.path().join("kustomization.yaml"),
-            "resources: [a.yaml]",
-        )
-        .unwrap();
         let text =
             format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{ name: a }}\ndata:\n  {line}\n");
-        fs::write(folder.path().join("a.yaml"), text).unwrap();
-        assert_eq!(
-            build(folder.path(), true, folder.path(), operators::may_matter).is_some(),
-            is_plain,
-            "{line}"
-        );
-    }
-}
-
-/// Returns the first difference of two values, with its place.
-fn difference(own: &Value, expected: &Value) -> Option<String> {
-    let below = |key: String, own: &Value, expected: &Value| {
-        Some(format!("{key} / {}", difference(own, expected)?))
-    };
-    match (own, expected) {
-        (Value::Object(own), Value::Object(expected)) => {
-            let keys = own.keys().chain(expected.keys());
-            keys.map(|key| {
-                (
-                    key,
-                    [own, expected].map(|object| object.get(key).unwrap_or(&Value::Bool(false))),
-                )
-            })
-            .find_map(|(key, [own, expected])| below(key.clone(), own, expected))
-        }
-        (Value::Array(own), Value::Array(expected)) if own.len() == expected.len() => own
-            .iter()
-            .zip(expected)
-            .enumerate()
-            .find_map(|(index, (own, expected))| below(index.to_string(), own, expected)),
-        _ => (own != expected).then(|| format!("{own} instead of {expected}")),
+        assert_eq!(is_built_in(&text, ""), is_plain, "{line}");
     }
 }
 
@@ -324,8 +256,12 @@ fn the_results_in_a_repository_are_those_of_kustomize() {
         match both(folder) {
             Some([own, expected]) if own == expected => equal += 1,
             Some([own, expected]) => {
-                let [own, expected] = [own, expected].map(|objects| json!(objects));
-                different.push((folder.to_owned(), difference(&own, &expected).unwrap()));
+                let mut names = own.keys().chain(expected.keys());
+                let name = names
+                    .find(|name| own.get(*name) != expected.get(*name))
+                    .unwrap();
+                let (own, expected) = (json!(own.get(name)), json!(expected.get(name)));
+                different.push(format!("{}: {own} instead of {expected}", folder.display()));
             }
             None => {}
         }

@@ -13,14 +13,14 @@ use crate::kustomize::file::is_kustomization;
 use crate::model::json::{self, is_set, list, text};
 use crate::model::object::Object;
 use crate::model::reason::{Cause, Reason};
-use crate::releases::argo::directory::{Choice, Directory};
+use crate::releases::argo::directory::Directory;
 use crate::releases::argo::source::{Application, Source};
 use crate::releases::argo::{helm, kustomize};
 use crate::releases::fields::{Fields, spoken};
 use crate::releases::placeholder;
 use crate::releases::post_render::Changes;
-use crate::releases::release::{Chart, Deployed, Files, Folder, OWN_CLUSTER, Rank};
-use crate::releases::repository::{Repository, paths_below};
+use crate::releases::release::{Deployed, Files, Folder, OWN_CLUSTER, Rank};
+use crate::releases::repository::{Chart, Repository};
 
 const SPEC: Fields = Fields {
     read: &["destination", "source", "sources"],
@@ -53,16 +53,14 @@ pub(crate) fn read(
     value: &Value,
     repository: &Repository<'_>,
 ) -> Result<Deployed, Reason> {
+    let application = Application {
+        object,
+        value,
+        pointer: "",
+        repository,
+    };
     let mut deployed = Deployed::default();
-    add(
-        Application {
-            object,
-            value,
-            pointer: "",
-            repository,
-        },
-        &mut deployed,
-    );
+    add(application, &mut deployed);
     Ok(deployed)
 }
 
@@ -85,9 +83,8 @@ pub(super) fn add(application: Application<'_>, deployed: &mut Deployed) {
         text(source, "/path").or(text(source, "/chart")).is_some() || text(source, "/ref").is_none()
     });
     if !sources.iter().any(|(source, _)| is_set(source)) {
-        return deployed
-            .failures
-            .push(Reason::new(Cause::YieldsNothing, "it has no source"));
+        let reason = Reason::new(Cause::YieldsNothing, "it has no source");
+        return deployed.failures.push(reason);
     }
 
     let has_several = sources.len() > 1;
@@ -116,18 +113,14 @@ fn cluster(destination: &Value) -> &str {
 }
 
 fn add_source(mut source: Source<'_>, rank: Rank, deployed: &mut Deployed) -> Result<(), Reason> {
-    let Application {
-        object, repository, ..
-    } = source.application;
     let chart = if let Some(chart) = packed_chart(&source.value)? {
         Chart::Named(chart)
     } else {
         let folder = folder(&source)?;
         override_by_files(&mut source, &folder);
         check_plugin(&source)?;
-        let has_other_tool = ["kustomize", "directory"]
-            .iter()
-            .any(|key| is_set(&source.value[key]));
+        let has_other_tool =
+            is_set(&source.value["kustomize"]) || is_set(&source.value["directory"]);
         let has_chart = folder.join(template::FILE).is_file();
         if !has_chart
             || has_other_tool
@@ -137,8 +130,7 @@ fn add_source(mut source: Source<'_>, rank: Rank, deployed: &mut Deployed) -> Re
             return add_folder(&source, folder, rank, deployed);
         }
         deployed.charts.push(folder.clone());
-        let shown = repository.shown(object, &folder);
-        Chart::Folder(folder, shown)
+        source.application.repository.chart(source.object(), folder)
     };
 
     check(&source)?;
@@ -167,9 +159,7 @@ fn check_plugin(source: &Source<'_>) -> Result<(), Reason> {
 /// Returns the chart of a source that is in a chart repository or a registry.
 fn packed_chart(source: &Value) -> Result<Option<ChartName>, Reason> {
     let address = text(source, "/repoURL").unwrap_or_default();
-    let version = source
-        .get("targetRevision")
-        .filter(|version| is_set(version));
+    let version = Some(&source["targetRevision"]).filter(|version| is_set(version));
     let version = version.map(json::plain).unwrap_or_default();
     let path = text(source, "/path").unwrap_or(".");
 
@@ -185,26 +175,18 @@ fn packed_chart(source: &Value) -> Result<Option<ChartName>, Reason> {
         None => return Ok(None),
     };
     if placeholder::is_in(&chart.to_string()) {
-        return Err(Reason::new(
-            Cause::Generator,
-            format!("its chart {chart} is not known"),
-        ));
+        return Cause::Generator.fail(format!("its chart {chart} is not known"));
     }
     Ok(Some(chart))
 }
 
 /// Returns the folder of a source in this repository.
 fn folder(source: &Source<'_>) -> Result<PathBuf, Reason> {
-    let Application {
-        object, repository, ..
-    } = source.application;
+    let (object, repository) = (source.object(), source.application.repository);
     let address = text(&source.value, "/repoURL").unwrap_or_default();
     let path = text(&source.value, "/path").unwrap_or(".");
     if placeholder::is_in(path) {
-        return Err(Reason::new(
-            Cause::Generator,
-            format!("its folder {path} is not known"),
-        ));
+        return Cause::Generator.fail(format!("its directory {path} is not known"));
     }
 
     let is_own = if address.starts_with("oci://") {
@@ -214,28 +196,23 @@ fn folder(source: &Source<'_>) -> Result<PathBuf, Reason> {
     };
     match repository.path(object, path) {
         Some(folder) if is_own => Ok(folder),
-        None if repository.is_named_by(object, address) => Err(Reason::new(
-            Cause::MissingFile,
-            format!("its folder {path} does not exist"),
-        )),
+        None if repository.is_named_by(object, address) => {
+            Cause::MissingFile.fail(format!("its directory {path} does not exist"))
+        }
         _ => {
-            let text = format!("its folder {path} is not in this repository, but in {address}");
-            Err(Reason::new(Cause::OtherRepository, text))
+            let text = format!("its directory {path} is not in this repository, but in {address}");
+            Cause::OtherRepository.fail(text)
         }
     }
 }
 
 /// Applies the files in the folder of a source that override its fields.
 fn override_by_files(source: &mut Source<'_>, folder: &Path) {
-    let Application {
-        object, repository, ..
-    } = source.application;
+    let (object, repository) = (source.application.object, source.application.repository);
     let own = format!(".argocd-source-{}.yaml", source.application.name());
     for name in [".argocd-source.yaml", &own] {
-        let patch = repository
-            .beside(object, folder, name)
-            .map(|file| json::read(&file));
-        if let Some(patch) = patch.filter(Value::is_object) {
+        let file = repository.beside(object, folder, name);
+        if let Some(patch) = file.as_deref().map(json::read).filter(Value::is_object) {
             json_patch::merge(&mut source.value, &patch);
         }
     }
@@ -252,7 +229,7 @@ fn add_folder(
     let given = text(&source.value, "/path").unwrap_or(".");
     application
         .repository
-        .checked_folder(application.object, given)?;
+        .checked_folder(source.object(), given)?;
 
     let namespace = format!("{}/spec/destination/namespace", application.pointer);
     let mut changes = Changes::new(application.object, &path)
@@ -262,39 +239,21 @@ fn add_folder(
 
     if is_kustomization(&path) {
         kustomize::check_load_restrictions(application, &path)?;
-        changes = changes.with_edits(
-            &format!("{}/kustomize", source.pointer),
-            kustomize::edits(source)?,
-        );
+        let pointer = format!("{}/kustomize", source.pointer);
+        changes = changes.with_edits(&pointer, kustomize::edits(source)?);
     } else if let Some(tool) = ["helm", "kustomize"]
         .iter()
         .find(|tool| is_set(&source.value[tool]))
     {
-        let text = format!(
-            "it has {}, but its folder {given} has only plain files",
-            source.field(tool)
-        );
+        let field = source.field(tool);
+        let text = format!("it has {field}, but its directory {given} has only plain files");
         deployed
             .failures
             .push(Reason::new(Cause::MissingFile, text));
-    } else {
-        let mut files = paths_below(
-            &path,
-            if directory.is_recursive {
-                usize::MAX
-            } else {
-                1
-            },
-        );
-        let is_jsonnet = |file: &Path| file.extension().is_some_and(|ending| ending == "jsonnet");
-        if let Some(file) = files.find(|file| {
-            is_jsonnet(file.as_ref()) && directory.choice(file.as_ref()) == Choice::Deployed
-        }) {
-            let reason = Reason::new(Cause::Template, format!("Quorate does not evaluate {file}"));
-            deployed
-                .failures
-                .push(reason.with_command(&format!("argocd app manifests {}", application.name())));
-        }
+    } else if let Some(file) = directory.jsonnet(&path) {
+        let reason = Reason::new(Cause::Template, format!("Quorate does not evaluate {file}"));
+        let command = format!("argocd app manifests {}", application.name());
+        deployed.failures.push(reason.with_command(&command));
     }
 
     deployed.folders.push(Folder {

@@ -52,16 +52,13 @@ pub(crate) fn read(
         let mut template = spec["template"].clone();
         overlay(&mut template, &fields["template"]);
 
-        let all = generators.run(generator).and_then(|all| {
-            let nothing = || {
-                Reason::new(
-                    Cause::YieldsNothing,
-                    format!("its generator `{kind}` makes no application"),
-                )
-            };
-            (!all.is_empty()).then_some(all).ok_or_else(nothing)
-        });
-        match all {
+        match generators.run(generator, None) {
+            Ok(all) if all.is_empty() => {
+                let text = format!("its generator `{kind}` makes no application");
+                deployed
+                    .failures
+                    .push(Reason::new(Cause::YieldsNothing, text));
+            }
             Ok(all) => {
                 for parameters in all {
                     let filled = fill(&template, text(spec, "/templatePatch"), &parameters);

@@ -9,6 +9,7 @@ use crate::model::json::text;
 use crate::model::reason::Reason;
 use crate::releases::fields::Fields;
 use crate::releases::glob;
+use crate::releases::repository::{paths_below, slashed};
 
 const FIELDS: Fields = Fields {
     read: &["exclude", "include", "recurse"],
@@ -20,7 +21,7 @@ const FIELDS: Fields = Fields {
 ///
 /// Source: `getPotentiallyValidManifests` in `reposerver/repository/repository.go`.
 pub(crate) struct Directory {
-    pub(super) is_recursive: bool,
+    is_recursive: bool,
     include: Option<String>,
     exclude: Option<String>,
 }
@@ -46,12 +47,18 @@ impl Directory {
         })
     }
 
+    /// Returns the first file of Jsonnet that the application deploys from a directory.
+    pub(super) fn jsonnet(&self, folder: &Path) -> Option<String> {
+        let depth = if self.is_recursive { usize::MAX } else { 1 };
+        let mut files = paths_below(folder, depth).filter(|file| file.ends_with(".jsonnet"));
+        files.find(|file| self.choice(file.as_ref()) == Choice::Deployed)
+    }
+
     /// Returns what happens to a file. `path` is relative to the folder of the application.
     pub(crate) fn choice(&self, path: &Path) -> Choice {
-        let names: Vec<_> = path.iter().map(|name| name.to_string_lossy()).collect();
-        let matches = |pattern: &String| glob::matches(pattern, &names.join("/"));
+        let matches = |pattern: &String| glob::matches(pattern, &slashed(path));
 
-        if names.len() > 1 && !self.is_recursive {
+        if path.iter().count() > 1 && !self.is_recursive {
             Choice::Elsewhere
         } else if self.exclude.iter().any(matches) || !self.include.iter().all(matches) {
             Choice::LeftOut

@@ -29,10 +29,7 @@ const ASKING: [&str; 5] = [
     "scmProvider",
 ];
 
-const LIST: Fields = Fields {
-    read: &["elements", "elementsYaml", "template"],
-    without_effect: &[],
-};
+const LIST: Fields = Fields::only(&["elements", "elementsYaml", "template"]);
 
 const GIT: Fields = Fields {
     read: &[
@@ -46,10 +43,7 @@ const GIT: Fields = Fields {
     without_effect: &["requeueAfterSeconds", "revision"],
 };
 
-const COMBINATION: Fields = Fields {
-    read: &["generators", "mergeKeys", "template"],
-    without_effect: &[],
-};
+const COMBINATION: Fields = Fields::only(&["generators", "mergeKeys", "template"]);
 
 /// Runs the generators of one set.
 pub(super) struct Generators<'a> {
@@ -66,13 +60,8 @@ pub(super) fn kind(generator: &Value) -> (&str, &Value) {
 }
 
 impl Generators<'_> {
-    /// Returns the parameters of each application that a generator makes.
-    pub(super) fn run(&self, generator: &Value) -> Result<Vec<Parameters>, Reason> {
-        self.run_after(generator, None)
-    }
-
-    /// Runs a generator. The second one of a matrix can use the parameters of the `first`.
-    fn run_after(
+    /// Returns the parameters of each application that a generator makes. The second one of a matrix can use those of the `first`.
+    pub(super) fn run(
         &self,
         generator: &Value,
         first: Option<&Parameters>,
@@ -94,23 +83,18 @@ impl Generators<'_> {
             "merge" => self.merge(&fields, first)?,
             _ if ASKING.contains(&kind) => vec![Parameters {
                 unknown_from: Some(kind.to_owned()),
-                ..Parameters::new(&json!({}), self.is_go)
+                ..self.parameters(&json!({}))
             }],
             _ => {
-                return Err(Reason::new(
-                    Cause::UnknownField,
-                    format!("Quorate does not know its generator `{kind}`"),
-                ));
+                let text = format!("Quorate does not know its generator `{kind}`");
+                return Cause::UnknownField.fail(text);
             }
         };
 
         for parameters in found.iter_mut().filter(|_| values.is_some()) {
             let all = first.map_or_else(|| parameters.clone(), |first| joined(parameters, first));
             let filled = all.fill(&json!({ "values": values }))?;
-            merge(
-                &mut parameters.values,
-                &Parameters::new(&filled, self.is_go).values,
-            );
+            merge(&mut parameters.values, &self.parameters(&filled).values);
         }
         if !generator["selector"].is_null() {
             select(&mut found, &generator["selector"])?;
@@ -118,46 +102,36 @@ impl Generators<'_> {
         within_limit(found)
     }
 
+    fn parameters(&self, values: &Value) -> Parameters {
+        Parameters::new(values, self.is_go)
+    }
+
     fn list(&self, fields: &Value) -> Result<Vec<Parameters>, Reason> {
         LIST.check(fields, "list")?;
         let mut elements = list(fields, "/elements").to_vec();
         if let Some(yaml) = text(fields, "/elementsYaml") {
             let Some(Value::Array(more)) = json::parse(yaml) else {
-                return Err(Reason::new(
-                    Cause::Generator,
-                    "its elementsYaml gives no list",
-                ));
+                return Cause::Generator.fail("its elementsYaml gives no list");
             };
             elements.extend(more);
         }
-        Ok(elements
-            .iter()
-            .map(|element| Parameters::new(element, self.is_go))
-            .collect())
+        Ok(elements.iter().map(|it| self.parameters(it)).collect())
     }
 
     fn git(&self, fields: &Value) -> Result<Vec<Parameters>, Reason> {
         GIT.check(fields, "git")?;
         let address = text(fields, "/repoURL").unwrap_or_default();
-        let root = self
-            .repository
-            .path(self.object, "")
-            .filter(|_| self.repository.is_own(self.object, address));
-        let root = root.ok_or_else(|| {
-            Reason::new(
-                Cause::OtherRepository,
-                format!("its generator `git` reads another repository, {address}"),
-            )
-        })?;
+        let is_own = self.repository.is_own(self.object, address);
+        let Some(root) = self.repository.path(self.object, "").filter(|_| is_own) else {
+            let text = format!("its generator `git` reads another repository, {address}");
+            return Cause::OtherRepository.fail(text);
+        };
 
         let directories = list(fields, "/directories");
         if !directories.is_empty() {
-            let mut folders = matching(&root, directories, glob::matches_path)?;
-            folders.retain(|path| root.join(path).is_dir());
-            return Ok(folders
-                .iter()
-                .map(|path| self.of_path(fields, path, None))
-                .collect());
+            let paths = matching(&root, directories, glob::matches_path)?.into_iter();
+            let folders = paths.filter(|path| root.join(path).is_dir());
+            return Ok(folders.map(|it| self.of_path(fields, &it, None)).collect());
         }
 
         // By default a `*` matches a `/`, too. Argo CD can be set to read `**/` as any number of folders.
@@ -179,11 +153,9 @@ impl Generators<'_> {
 
             let (folder, name) = path.rsplit_once('/').unwrap_or((".", &path));
             let of_path = self.of_path(fields, folder, Some(name));
-            found.extend(
-                items
-                    .iter()
-                    .map(|item| joined(&Parameters::new(item, self.is_go), &of_path)),
-            );
+            for item in items {
+                found.push(joined(&self.parameters(&item), &of_path));
+            }
         }
         Ok(found)
     }
@@ -193,10 +165,8 @@ impl Generators<'_> {
         let name = folder.rsplit('/').next().unwrap_or_default();
         let mut names = json!({ "basename": name, "basenameNormalized": normalized(name) });
         if let Some(file) = file {
-            merge(
-                &mut names,
-                &json!({ "filename": file, "filenameNormalized": normalized(file) }),
-            );
+            names["filename"] = file.into();
+            names["filenameNormalized"] = normalized(file).into();
         }
 
         let segments: Vec<&str> = folder.split('/').collect();
@@ -206,17 +176,14 @@ impl Generators<'_> {
         } else {
             let mut values = flat(&json!({ "path": names }));
             values.insert("path".to_owned(), folder.into());
-            values.extend(
-                segments
-                    .iter()
-                    .enumerate()
-                    .map(|(index, name)| (format!("path[{index}]"), json!(name))),
-            );
+            for (index, name) in segments.into_iter().enumerate() {
+                values.insert(format!("path[{index}]"), name.into());
+            }
             values.into()
         };
         match text(fields, "/pathParamPrefix") {
-            Some(prefix) => Parameters::new(&json!({ prefix: values }), self.is_go),
-            None => Parameters::new(&values, self.is_go),
+            Some(prefix) => self.parameters(&json!({ prefix: values })),
+            None => self.parameters(&values),
         }
     }
 
@@ -231,9 +198,9 @@ impl Generators<'_> {
         };
 
         let mut found = Vec::new();
-        for first in self.run_after(first, before)? {
+        for first in self.run(first, before)? {
             let known = before.map_or_else(|| first.clone(), |before| joined(&first, before));
-            let seconds = self.run_after(second, Some(&known))?;
+            let seconds = self.run(second, Some(&known))?;
             found.extend(seconds.iter().map(|second| joined(second, &first)));
             found = within_limit(found)?;
         }
@@ -255,15 +222,14 @@ impl Generators<'_> {
                 .collect()
         };
 
-        let mut found = self.run_after(base, before)?;
+        let mut found = self.run(base, before)?;
         let unknown = found.iter().find(|own| own.unknown_from.is_some()).cloned();
         for other in others {
-            for more in self.run_after(other, before)? {
+            for more in self.run(other, before)? {
                 let mut is_used = false;
-                for own in found
-                    .iter_mut()
-                    .filter(|own| more.unknown_from.is_none() && key(own) == key(&more))
-                {
+                let is_same =
+                    |own: &&mut Parameters| more.unknown_from.is_none() && key(own) == key(&more);
+                for own in found.iter_mut().filter(is_same) {
                     *own = joined(own, &more);
                     is_used = true;
                 }
@@ -272,12 +238,8 @@ impl Generators<'_> {
                 if let (false, Some(unknown)) = (is_used, &unknown) {
                     found.push(joined(unknown, &more));
                 } else if more.unknown_from.is_some() {
-                    found.extend(
-                        found
-                            .iter()
-                            .map(|own| joined(own, &more))
-                            .collect::<Vec<_>>(),
-                    );
+                    let both: Vec<_> = found.iter().map(|own| joined(own, &more)).collect();
+                    found.extend(both);
                 }
                 found = within_limit(found)?;
             }
@@ -303,12 +265,8 @@ fn joined(other: &Parameters, winner: &Parameters) -> Parameters {
 
 /// Keeps the parameters that a selector matches, and those that are not known.
 fn select(found: &mut Vec<Parameters>, selector: &Value) -> Result<(), Reason> {
-    let selector = Selector::read(&Node::root(selector)).map_err(|error| {
-        format!(
-            "its selector cannot be read: {} {}",
-            error.path, error.problem
-        )
-    })?;
+    let selector = Selector::read(&Node::root(selector))
+        .map_err(|it| format!("its selector cannot be read: {} {}", it.path, it.problem))?;
     found.retain(|parameters| {
         let mut labels = Labels::default();
         for (key, value) in flat(&parameters.values) {
@@ -335,10 +293,8 @@ fn matching(
     let mut found = Vec::new();
     for pattern in patterns(false) {
         if placeholder::is_in(pattern) {
-            return Err(Reason::new(
-                Cause::Generator,
-                format!("the path {pattern} of its generator `git` is not known"),
-            ));
+            let text = format!("the path {pattern} of its generator `git` is not known");
+            return Cause::Generator.fail(text);
         }
         // Only the folders below the fixed part of the pattern need to be read.
         let names = pattern

@@ -11,10 +11,10 @@ use serde_json::Value;
 use crate::helm::template::HelmOptions;
 use crate::model::json::{list, plain, text, texts};
 use crate::model::reason::{Cause, Reason};
-use crate::releases::argo::source::{Application, Source};
+use crate::releases::argo::source::Source;
 use crate::releases::fields::Fields;
-use crate::releases::release::{Chart, Release};
-use crate::releases::repository::paths_below;
+use crate::releases::release::Release;
+use crate::releases::repository::{Chart, missing, paths_below};
 use crate::releases::values::{Values, escape_commas};
 use crate::releases::{glob, placeholder};
 
@@ -41,27 +41,22 @@ pub(super) fn release(source: &Source<'_>, chart: Chart) -> Result<Release, Reas
     FIELDS.check(helm, &source.field("helm"))?;
 
     let mut values = value_files(source, &chart)?;
-    let inline = Values::field(
-        application.object,
-        &source.value,
-        &source.pointer,
-        "/helm/valuesObject",
-    );
+    let pointer = format!("{}/helm", source.pointer);
+    let inline = Values::field(application.object, helm, &pointer, "/valuesObject");
     match (inline, text(helm, "/values")) {
         (Some(inline), _) => values.push(inline),
         (None, Some(content)) => {
-            let pointer = format!("{}/helm/values", source.pointer);
+            let pointer = format!("{pointer}/values");
             values.push(Values::text(application.object, &pointer, content)?);
         }
         (None, None) => {}
     }
     values.extend(parameters(source, &chart)?);
 
+    let name = text(helm, "/releaseName").unwrap_or(application.name());
     let namespace = text(helm, "/namespace").or(application.namespace());
     Ok(Release {
-        name: text(helm, "/releaseName")
-            .unwrap_or(application.name())
-            .to_owned(),
+        name: name.to_owned(),
         namespace: namespace.unwrap_or(DEFAULT_NAMESPACE).to_owned(),
         chart,
         values,
@@ -83,30 +78,18 @@ enum Located {
 }
 
 fn locate(source: &Source<'_>, chart: &Chart, name: &str) -> Result<Located, Reason> {
-    let Application {
-        object, repository, ..
-    } = source.application;
-    let elsewhere = || {
-        Reason::new(
-            Cause::OtherRepository,
-            format!("its file {name} is not in this repository"),
-        )
-    };
+    let (object, repository) = (source.object(), source.application.repository);
+    let elsewhere = || Cause::OtherRepository.fail(missing(name).text);
 
     let sources = list(source.application.value, "/spec/sources");
     let referenced = name.strip_prefix('$').and_then(|name| {
         let (reference, path) = name.split_once('/')?;
-        Some((
-            sources.iter().find(|other| other["ref"] == reference)?,
-            path,
-        ))
+        let other = sources.iter().find(|other| other["ref"] == reference)?;
+        Some((other, path))
     });
     let path = source.expand(referenced.map_or(name, |(_, path)| path));
     if placeholder::is_in(&path) {
-        return Err(Reason::new(
-            Cause::Generator,
-            format!("its file {path} is not known"),
-        ));
+        return Cause::Generator.fail(format!("its file {path} is not known"));
     }
 
     let fixed = path
@@ -117,10 +100,10 @@ fn locate(source: &Source<'_>, chart: &Chart, name: &str) -> Result<Located, Rea
         (Some((other, _)), _)
             if !repository.is_own(object, text(other, "/repoURL").unwrap_or_default()) =>
         {
-            return Err(elsewhere());
+            return elsewhere();
         }
         (Some(_), _) => repository.path(object, fixed),
-        (None, _) if path.contains("://") => return Err(elsewhere()),
+        (None, _) if path.contains("://") => return elsewhere(),
         (None, Chart::Named(_) | Chart::Vendored(..)) => return Ok(Located::Packed(path)),
         (None, Chart::Folder(..)) if path.starts_with('/') => repository.path(object, fixed),
         (None, Chart::Folder(folder, _)) => repository.beside(object, folder, fixed),
@@ -138,18 +121,9 @@ fn locate(source: &Source<'_>, chart: &Chart, name: &str) -> Result<Located, Rea
     }))
 }
 
-fn missing(name: &str) -> Reason {
-    Reason::new(
-        Cause::MissingFile,
-        format!("its file {name} is not in this repository"),
-    )
-}
-
 /// Returns the values in `valueFiles`. A file that has an item of its own does not count where a glob matches it.
 fn value_files(source: &Source<'_>, chart: &Chart) -> Result<Vec<Values>, Reason> {
-    let Application {
-        object, repository, ..
-    } = source.application;
+    let (object, repository) = (source.object(), source.application.repository);
     let is_optional = source.value["helm"]["ignoreMissingValueFiles"] == true;
 
     let mut items = Vec::new();
@@ -184,11 +158,8 @@ fn parameters(source: &Source<'_>, chart: &Chart) -> Result<Vec<Values>, Reason>
     let named = |key: &'static str| {
         let items = list(&source.value["helm"], key).iter().enumerate();
         items.filter_map(move |(index, item)| {
-            Some((
-                format!("{}/helm{key}/{index}", source.pointer),
-                text(item, "/name")?,
-                item,
-            ))
+            let pointer = format!("{}/helm{key}/{index}", source.pointer);
+            Some((pointer, text(item, "/name")?, item))
         })
     };
 
@@ -215,18 +186,16 @@ fn parameters(source: &Source<'_>, chart: &Chart) -> Result<Vec<Values>, Reason>
     for (pointer, name, parameter) in named("/fileParameters") {
         let path = text(parameter, "/path").unwrap_or_default();
         let Located::Files(files) = locate(source, chart, path)? else {
-            let text = format!(
-                "Quorate does not apply {} to a packed chart",
-                source.field("helm.fileParameters")
-            );
-            return Err(Reason::new(Cause::UnknownField, text));
+            let field = source.field("helm.fileParameters");
+            let text = format!("Quorate does not apply {field} to a packed chart");
+            return Cause::UnknownField.fail(text);
         };
         let file = files.first().ok_or_else(|| missing(path))?;
         let content = fs::read_to_string(file).map_err(|_| missing(path))?;
 
         let argument = escape_commas(&file.to_string_lossy().replace('\\', "/"));
         values.push(Values {
-            given: Values::set(object, pointer.clone(), "--set-file", name, &argument).given,
+            for_helm: Values::set(object, pointer.clone(), "--set-file", name, &argument).for_helm,
             ..Values::single(object, pointer, name, content.into())
         });
     }

@@ -88,10 +88,8 @@ fn replicas(item: &Value) -> Result<Value, Reason> {
         } else {
             Cause::KustomizeFails
         };
-        Reason::new(
-            cause,
-            format!("the count {given} in kustomize.replicas is no number"),
-        )
+        let text = format!("the count {given} in kustomize.replicas is no number");
+        Reason::new(cause, text)
     })?;
     Ok(json!({ "name": item["name"], "count": count }))
 }

@@ -40,6 +40,11 @@ pub(super) struct Source<'a> {
 }
 
 impl Source<'_> {
+    /// Returns the object that declares it.
+    pub(super) fn object(&self) -> &Arc<Object> {
+        self.application.object
+    }
+
     /// Returns the name of one of its fields in messages.
     pub(super) fn field(&self, key: &str) -> String {
         format!("{}.{key}", spoken(&self.pointer))

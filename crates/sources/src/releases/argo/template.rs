@@ -8,7 +8,7 @@ use std::fs;
 use serde_json::{Map, Value, json};
 
 use crate::helm::template::{self, HelmOptions};
-use crate::model::json::plain;
+use crate::model::json::{first, plain};
 use crate::model::reason::{Cause, Reason};
 use crate::releases::placeholder;
 
@@ -111,10 +111,8 @@ impl Parameters {
                 };
                 let is_unknown = path.is_empty() || insert_placeholder(&mut values, &path);
                 if is_unknown && decides {
-                    let text = format!(
-                        "its template decides by `{}`, which is not known",
-                        inside.trim_matches(['-', ' '])
-                    );
+                    let action = inside.trim_matches(['-', ' ']);
+                    let text = format!("its template decides by `{action}`, which is not known");
                     return Err(Reason::new(Cause::Generator, text));
                 }
             }
@@ -144,28 +142,16 @@ fn insert_placeholder(values: &mut Value, path: &[&str]) -> bool {
 
 /// Returns the plain values in a mapping as texts, by their paths with dots.
 pub(super) fn flat(mapping: &Value) -> Map<String, Value> {
-    let children: Vec<(String, &Value)> = match mapping {
-        Value::Object(fields) => fields
-            .iter()
-            .map(|(key, value)| (key.clone(), value))
-            .collect(),
-        Value::Array(items) => items
-            .iter()
-            .enumerate()
-            .map(|(index, item)| (index.to_string(), item))
-            .collect(),
-        _ => Vec::new(),
-    };
+    let fields = mapping.as_object().into_iter().flatten();
+    let fields = fields.map(|(key, value)| (key.clone(), value));
+    let items = mapping.as_array().into_iter().flatten().enumerate();
 
     let mut all = Map::new();
-    for (key, child) in children {
-        if child.is_object() || child.is_array() {
-            all.extend(
-                flat(child)
-                    .into_iter()
-                    .map(|(path, value)| (format!("{key}.{path}"), value)),
-            );
-        } else {
+    for (key, child) in fields.chain(items.map(|(index, item)| (index.to_string(), item))) {
+        for (path, value) in flat(child) {
+            all.insert(format!("{key}.{path}"), value);
+        }
+        if !child.is_object() && !child.is_array() {
             all.insert(key, plain(child).into());
         }
     }
@@ -296,23 +282,17 @@ fn fill_by_helm(texts: &[String], values: &Value) -> Result<Vec<String>, Reason>
     let render = || -> Result<Vec<u8>, Box<dyn std::error::Error>> {
         let chart = tempfile::tempdir()?;
         fs::create_dir(chart.path().join("templates"))?;
+        let description = "{ apiVersion: v2, name: set, version: 1.0.0 }";
         for (name, text) in [
-            (
-                template::FILE,
-                "{ apiVersion: v2, name: set, version: 1.0.0 }",
-            ),
+            (template::FILE, description),
             ("values.yaml", &json!({ "parameters": values }).to_string()),
             ("templates/_template.tpl", &definitions),
             ("templates/texts.yaml", &calls),
         ] {
             fs::write(chart.path().join(name), text)?;
         }
-        Ok(template::run_helm(
-            chart.path(),
-            "set",
-            &HelmOptions::default(),
-            &[],
-        )?)
+        let options = HelmOptions::default();
+        Ok(template::run_helm(chart.path(), "set", &options, &[])?)
     };
     let failure = |error: &dyn std::fmt::Display| {
         let text = format!(
@@ -322,8 +302,6 @@ fn fill_by_helm(texts: &[String], values: &Value) -> Result<Vec<String>, Reason>
     };
 
     let output = render().map_err(|error| failure(&error))?;
-    let document = manifest::parse("", &output).documents.into_iter().next();
-    let filled = document
-        .and_then(|mut document| serde_json::from_value(document.value["texts"].take()).ok());
-    filled.ok_or_else(|| failure(&"Helm gives no result"))
+    let filled = serde_json::from_value(first(output)["texts"].take());
+    filled.map_err(|_| failure(&"Helm gives no result"))
 }

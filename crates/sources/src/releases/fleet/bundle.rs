@@ -9,6 +9,7 @@ use crate::model::json::{list, text};
 use crate::model::paths::absolute;
 use crate::model::unsaved;
 use crate::releases::fleet::fields;
+use crate::releases::fleet::ignore::is_ignored;
 use crate::releases::fleet::selection::Selection;
 
 /// The name of the target for all clusters that no customization matches.
@@ -181,20 +182,19 @@ impl<'a> Options<'a> {
     }
 
     pub(super) fn has_chart(self) -> bool {
-        self.text("/helm/chart")
-            .or_else(|| self.text("/helm/repo"))
-            .is_some()
-            || self.folder.join("Chart.yaml").is_file()
+        let name = self.text("/helm/chart").or(self.text("/helm/repo"));
+        name.is_some() || self.has_file(&self.folder.join("Chart.yaml"))
+    }
+
+    fn has_file(self, file: &Path) -> bool {
+        file.is_file() && !is_ignored(self.folder, file)
     }
 
     /// Returns the folder of its kustomization. Fleet knows only one name for that file.
     pub(super) fn kustomization(self) -> Option<PathBuf> {
-        let folder = self
-            .text("/kustomize/dir")
-            .unwrap_or_default()
-            .trim_start_matches('/');
-        let folder = absolute(&self.folder.join(folder));
-        (folder.starts_with(self.folder) && folder.join("kustomization.yaml").is_file())
+        let folder = self.text("/kustomize/dir").unwrap_or_default();
+        let folder = absolute(&self.folder.join(folder.trim_start_matches('/')));
+        (folder.starts_with(self.folder) && self.has_file(&folder.join("kustomization.yaml")))
             .then_some(folder)
     }
 

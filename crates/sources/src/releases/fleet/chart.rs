@@ -8,19 +8,19 @@ use cluster::DEFAULT_NAMESPACE;
 use serde_json::Value;
 
 use crate::helm::charts::ChartName;
-use crate::helm::template::{self, HelmOptions};
+use crate::helm::template::HelmOptions;
+use crate::kustomize::generate::data_field;
 use crate::model::json::{list, plain, text, texts};
 use crate::model::object::Object;
 use crate::model::reason::{Cause, Reason};
-use crate::model::unsaved;
 use crate::releases::fleet::bundle::Options;
-use crate::releases::fleet::kustomization;
 use crate::releases::fleet::load::in_namespace;
+use crate::releases::fleet::{ignore, kustomization};
 use crate::releases::placeholder;
 use crate::releases::post_render::Changes;
-use crate::releases::release::{Chart, Deployed, Release};
-use crate::releases::repository::Repository;
-use crate::releases::values::{Given, Values};
+use crate::releases::release::{Deployed, Release};
+use crate::releases::repository::{Chart, Repository};
+use crate::releases::values::{ForHelm, Values, without_values_of};
 
 /// The beginning of a value that Fleet replaces by a label of the cluster.
 const LABEL: &str = "global.fleet.clusterLabels.";
@@ -33,7 +33,7 @@ pub(crate) fn release(
 ) -> Result<Deployed, Reason> {
     let folder = repository
         .beside_input(object, ".".as_ref())
-        .ok_or("its folder cannot be read")?;
+        .ok_or("its directory cannot be read")?;
     let target = text(value, "/spec/target").unwrap_or_default();
     let options = Options {
         file: value,
@@ -66,16 +66,22 @@ pub(crate) fn release(
         changes = kustomization::after_chart(changes, options, &kustomization)?;
     }
 
+    let chart = chart(object, options, repository)?;
+    let left_out = match &chart {
+        Chart::Folder(chart, _) => ignore::ignored_in(&folder, chart),
+        _ => Vec::new(),
+    };
     deployed.releases.push(Release {
         name: options
             .text("/helm/releaseName")
             .map_or_else(|| default_name(object), str::to_owned),
         namespace: options.namespace().unwrap_or(DEFAULT_NAMESPACE).to_owned(),
-        chart: chart(object, options, repository)?,
+        chart,
         values,
         options: HelmOptions {
             skips_schema: is_on("skipSchemaValidation"),
             has_placeholders,
+            left_out,
             ..HelmOptions::default()
         },
         place: object.place(""),
@@ -97,41 +103,27 @@ fn chart(
     let name = options.text("/helm/chart").unwrap_or_default();
     let address = options.text("/helm/repo");
     let named = |(address, name): (&str, &str)| {
-        let version = options
-            .file
-            .pointer(&options.pointer("/helm/version"))
-            .filter(|version| !version.is_null());
-        Chart::Named(ChartName {
-            repository: address.trim_end_matches('/').to_owned(),
-            name: name.to_owned(),
-            version: version.map(plain).unwrap_or_default(),
-        })
+        let version = options.file.pointer(&options.pointer("/helm/version"));
+        let version = version.filter(|version| !version.is_null()).map(plain);
+        let address = address.trim_end_matches('/');
+        Chart::Named(ChartName::new(address, name, &version.unwrap_or_default()))
     };
 
     // The address in a registry ends with the name of the chart.
-    let whole = if name.is_empty() {
-        address.unwrap_or_default()
-    } else {
-        name
-    };
-    if let Some(parts) = whole
-        .trim_end_matches('/')
-        .rsplit_once('/')
-        .filter(|_| whole.starts_with("oci://"))
-    {
+    let whole = options.text("/helm/chart").or(address);
+    let in_registry = whole.filter(|whole| whole.starts_with("oci://"));
+    if let Some(parts) = in_registry.and_then(|it| it.trim_end_matches('/').rsplit_once('/')) {
         return Ok(named(parts));
     }
     if let Some(address) = address {
         return Ok(named((address, name)));
     }
 
-    let folder = repository.beside(object, options.folder, name);
-    let Some(folder) = folder.filter(|folder| folder.join(template::FILE).is_file()) else {
-        let text = format!("its chart {name} is not a folder of this repository");
-        return Err(Reason::new(Cause::OtherRepository, text));
-    };
-    let shown = repository.shown(object, &folder);
-    Ok(Chart::Folder(folder, shown))
+    repository.local_chart(
+        object,
+        name,
+        repository.beside(object, options.folder, name),
+    )
 }
 
 /// Returns the values in the bundle. Files count more than `values`, and the target counts more than the bundle.
@@ -146,29 +138,19 @@ fn own_values(
 
     let mut values = Vec::new();
     for layer in options.layers() {
-        values.extend(Values::field(
-            object,
-            options.file,
-            "",
-            &format!("{layer}/helm/values"),
-        ));
+        let field = format!("{layer}/helm/values");
+        values.extend(Values::field(object, options.file, "", &field));
         // Fleet reads the files at the top only beside the name of a chart.
         if layer.is_empty() && !names_chart {
             continue;
         }
 
         for name in texts(options.file, &format!("{layer}/helm/valuesFiles")) {
-            let missing = || Reason::new(Cause::MissingFile, format!("there is no file {name}"));
-            let file = repository
-                .beside(object, options.folder, name)
-                .filter(|file| file.is_file())
-                .ok_or_else(missing)?;
-            let text = unsaved::read(&file).map_err(|_| missing())?;
-            values.push(Values::file(
-                object.input,
-                &repository.shown(object, &file),
-                text,
-            )?);
+            let file = repository.beside(object, options.folder, name);
+            let Some(file) = file.filter(|file| file.is_file()) else {
+                return Cause::MissingFile.fail(format!("there is no file {name}"));
+            };
+            values.push(Values::read(object, &file, repository)?);
         }
     }
     Ok(values)
@@ -191,25 +173,14 @@ fn values_from(
                 continue;
             };
             let key = text(&source[field], "/key").unwrap_or("values.yaml");
-            let data = if kind == "Secret" {
-                "stringData"
-            } else {
-                "data"
-            };
-
-            let found = repository.find(
-                object,
-                kind,
-                name,
-                text(&source[field], "/namespace").or(options.namespace()),
-            );
+            let data = data_field(kind);
+            let namespace = text(&source[field], "/namespace").or(options.namespace());
+            let found = repository.find(object, kind, name, namespace);
             match found.and_then(|(found, value)| Some((found, value[data][key].as_str()?))) {
                 Some((found, text)) => {
                     values.push(Values::text(found, &format!("/{data}/{key}"), text)?);
                 }
-                None => notes.push(format!(
-                    "checked without the values of the {kind} {name}, which cannot be read here"
-                )),
+                None => notes.push(without_values_of(kind, name)),
             }
         }
     }
@@ -225,7 +196,7 @@ fn fill_all(all: &mut [Values], has_templates: bool) -> bool {
         if filled != values.value {
             let text = filled.to_string();
             has_placeholders |= placeholder::is_in(&text);
-            values.given = Given::File(text.into_bytes());
+            values.for_helm = ForHelm::File(text.into_bytes());
             values.value = filled;
         }
     }
@@ -261,10 +232,10 @@ fn without_templates(text: &str) -> String {
             break;
         };
         filled.push_str(before);
-        filled.push_str(&literal.map_or_else(
-            || placeholder::of(action),
-            |(literal, _)| literal.to_owned(),
-        ));
+        match literal {
+            Some((literal, _)) => filled += literal,
+            None => filled += &placeholder::of(action),
+        }
         rest = after;
     }
     filled + rest

@@ -76,27 +76,17 @@ const HELM: Fields = Fields {
     ],
 };
 
-const KUSTOMIZE: Fields = Fields {
-    read: &["dir"],
-    without_effect: &[],
-};
-
-const YAML: Fields = Fields {
-    read: &["overlays"],
-    without_effect: &[],
-};
+const KUSTOMIZE: Fields = Fields::only(&["dir"]);
+const YAML: Fields = Fields::only(&["overlays"]);
 
 /// Returns whether a mapping is meant for Fleet. Other programs also have files named `fleet.yaml`.
 pub(super) fn is_bundle(value: &Value) -> bool {
-    let mut keys = value
-        .as_object()
-        .into_iter()
-        .flat_map(|fields| fields.keys());
+    let mut fields = value.as_object().into_iter().flatten();
     let is_evidence = |key: &str| {
         key != "name" && (OPTIONS.read.contains(&key) || OPTIONS.without_effect.contains(&key))
     };
 
-    value.get("kind").is_none() && keys.any(|key| is_evidence(key))
+    value.get("kind").is_none() && fields.any(|(key, _)| is_evidence(key))
 }
 
 /// Checks the options at these JSON Pointers.

@@ -14,7 +14,7 @@ use crate::model::object::Object;
 use crate::model::reason::{Cause, Reason};
 use crate::releases::fields::Fields;
 use crate::releases::fleet::bundle::has_name;
-use crate::releases::fleet::manifests::is_ignored;
+use crate::releases::fleet::ignore::is_ignored;
 use crate::releases::fleet::selection::Selection;
 use crate::releases::glob;
 use crate::releases::post_render::Changes;
@@ -50,10 +50,7 @@ const SPEC: Fields = Fields {
     ],
 };
 
-const BUNDLE: Fields = Fields {
-    read: &["base"],
-    without_effect: &[],
-};
+const BUNDLE: Fields = Fields::only(&["base"]);
 
 /// A `GitRepo` of this repository.
 pub(super) struct GitRepo {
@@ -94,7 +91,10 @@ impl GitRepo {
             .flat_map(|path| folders(object, path, repository));
         let folders: Vec<PathBuf> = found.collect();
         if folders.is_empty() {
-            let text = format!("no folder of this repository matches {}", paths.join(", "));
+            let text = format!(
+                "no directory of this repository matches {}",
+                paths.join(", ")
+            );
             return Err(Reason::new(Cause::YieldsNothing, text));
         }
 
@@ -119,14 +119,9 @@ impl GitRepo {
         let real = fs::canonicalize(file.parent()?)
             .ok()?
             .join(file.file_name()?);
-        let folder = self
-            .folders
-            .iter()
-            .find(|folder| real.starts_with(folder))?;
+        let folder = self.folders.iter().find(|it| real.starts_with(it))?;
         // A bundle inside has only its own lists.
-        let mut above = real
-            .ancestors()
-            .take_while(|above| above.starts_with(folder));
+        let mut above = real.ancestors().take_while(|it| it.starts_with(folder));
         let bundle = above.find(|above| above.join("fleet.yaml").is_file());
         Some(is_ignored(bundle.unwrap_or(folder), &real))
     }
@@ -134,14 +129,9 @@ impl GitRepo {
 
 /// Returns the real paths of the folders that a pattern matches. Many repositories choose the bundles of a cluster by links.
 fn folders(object: &Object, pattern: &str, repository: &Repository<'_>) -> Vec<PathBuf> {
-    let names: Vec<&str> = pattern
-        .split('/')
-        .filter(|name| !["", "."].contains(name))
-        .collect();
-    let fixed = names
-        .iter()
-        .take_while(|name| !glob::is_pattern(name))
-        .count();
+    let mut names: Vec<&str> = pattern.split('/').collect();
+    names.retain(|name| !["", "."].contains(name));
+    let fixed = names.iter().take_while(|it| !glob::is_pattern(it)).count();
 
     let mut found = Vec::from_iter(repository.path(object, &names[..fixed].join("/")));
     for name in &names[fixed..] {

@@ -2,7 +2,6 @@
 //!
 //! Source: Fleet's `internal/helmdeployer/kustomize`.
 
-use std::fs;
 use std::path::Path;
 
 use serde_json::{Value, json};
@@ -14,7 +13,7 @@ use crate::model::reason::{Cause, Reason};
 use crate::model::unsaved;
 use crate::releases::fields::Fields;
 use crate::releases::fleet::bundle::Options;
-use crate::releases::fleet::manifests::{Reader, add};
+use crate::releases::fleet::manifests::{Reader, add, is_inside};
 use crate::releases::post_render::Changes;
 
 const FILE: &str = "kustomization.yaml";
@@ -77,11 +76,10 @@ pub(super) fn after_chart(
         };
         patches.extend(inline(&json!({ key: entry }), folder, options.folder)?);
     }
-    for entry in list(&own, "/patches")
-        .iter()
-        .chain(list(&own, "/patchesJson6902"))
-    {
-        patches.extend(inline(entry, folder, options.folder)?);
+    for field in ["/patches", "/patchesJson6902"] {
+        for entry in list(&own, field) {
+            patches.extend(inline(entry, folder, options.folder)?);
+        }
     }
     own["patches"] = patches.into();
     if let Some(fields) = own.as_object_mut() {
@@ -105,17 +103,12 @@ pub(super) fn beside_chart(folder: &Path, reader: &Reader<'_>) -> Loaded {
     let mut loaded = Loaded::default();
     for resource in resources.into_iter().filter(|resource| *resource != CHART) {
         let path = absolute(&folder.join(resource));
-        let is_own_file = fs::canonicalize(&path).is_ok_and(|file| {
-            file.is_file() && fs::canonicalize(folder).is_ok_and(|folder| file.starts_with(folder))
-        });
-        add(
-            &mut loaded,
-            if is_own_file {
-                reader.file(&path)
-            } else {
-                reader.kustomization(&path)
-            },
-        );
+        let part = if is_inside(&path, folder) {
+            reader.file(&path)
+        } else {
+            reader.kustomization(&path)
+        };
+        add(&mut loaded, part);
     }
     loaded
 }
@@ -127,14 +120,16 @@ fn only_adds(kustomization: &Value) -> bool {
 /// Returns an entry of `patches` with its text in place of its path, once for each of its documents.
 fn inline(entry: &Value, folder: &Path, bundle: &Path) -> Result<Vec<Value>, Reason> {
     let text = match entry["path"].as_str() {
-        Some(path) => read_inside(&folder.join(path), bundle).ok_or_else(|| {
-            Reason::new(Cause::MissingFile, format!("the bundle has no file {path}"))
-        })?,
+        Some(path) => Some(folder.join(path))
+            .filter(|file| is_inside(file, bundle))
+            .and_then(|file| unsaved::read_to_string(file).ok())
+            .ok_or_else(|| {
+                Reason::new(Cause::MissingFile, format!("the bundle has no file {path}"))
+            })?,
         None => entry["patch"].as_str().unwrap_or_default().to_owned(),
     };
 
-    let documents = manifest::parse("", text.as_bytes()).documents.into_iter();
-    let mut patches: Vec<Value> = documents.map(|document| document.value).collect();
+    let mut patches = json::all(&text);
     if patches.is_empty() {
         patches.extend(json::parse(&text));
     }
@@ -143,10 +138,4 @@ fn inline(entry: &Value, folder: &Path, bundle: &Path) -> Result<Vec<Value>, Rea
         None => json!({ "patch": patch.to_string() }),
     };
     Ok(patches.into_iter().map(with_text).collect())
-}
-
-fn read_inside(file: &Path, folder: &Path) -> Option<String> {
-    let file = fs::canonicalize(file).ok()?;
-    let is_inside = file.is_file() && file.starts_with(fs::canonicalize(folder).ok()?);
-    unsaved::read_to_string(is_inside.then_some(file)?).ok()
 }

@@ -19,7 +19,7 @@ use crate::releases::configured::{BUNDLE, GROUP};
 use crate::releases::fleet::bundle::{Bundle, DEFAULT, Options, Target};
 use crate::releases::fleet::git_repo::{self, GitRepo};
 use crate::releases::fleet::manifests::{self, Reader};
-use crate::releases::fleet::{fields, kustomization};
+use crate::releases::fleet::{fields, ignore, kustomization};
 use crate::releases::post_render::Changes;
 use crate::releases::repository::Repository;
 
@@ -33,12 +33,7 @@ pub(crate) fn load(
     let input = &inputs[position];
     let Some(target) = target else {
         let message = "skipped: no target gets this bundle";
-        return Some(Loaded::only_note(
-            position,
-            input,
-            NoteKind::Skipped,
-            message,
-        ));
+        return Some(Loaded::skipped(position, input, message));
     };
     Some(load_target(position, input, &bundle, &target, render))
 }
@@ -65,14 +60,11 @@ pub(crate) fn apply_git_repos(
         let Some((mut bundle, Some(target))) = target_at(inputs, position) else {
             if is_ignored(input, &git_repos) {
                 let message = "skipped: a .fleetignore leaves out this file";
-                loaded[position] = Loaded::only_note(position, input, NoteKind::Skipped, message);
+                loaded[position] = Loaded::skipped(position, input, message);
             }
             continue;
         };
-        let own: Vec<&GitRepo> = git_repos
-            .iter()
-            .filter(|own| own.has(&bundle.folder))
-            .collect();
+        let own = Vec::from_iter(git_repos.iter().filter(|own| own.has(&bundle.folder)));
         let overrides = bundle.own_clusters();
         let reaching = own.iter().filter(|own| {
             let mut clusters = overrides.as_ref().unwrap_or(&own.targets).iter();
@@ -84,7 +76,7 @@ pub(crate) fn apply_git_repos(
         if namespaces.is_empty() && !own.is_empty() {
             let name = target.name.as_deref().unwrap_or(DEFAULT);
             let message = format!("skipped: no GitRepo selects a cluster of the target {name}");
-            loaded[position] = Loaded::only_note(position, input, NoteKind::Skipped, &message);
+            loaded[position] = Loaded::skipped(position, input, &message);
         } else if namespaces.first().is_some_and(Option::is_some) {
             // No `GitRepo` leaves the bundle in its own namespace.
             loaded[position] = Loaded::default();
@@ -104,11 +96,8 @@ fn is_ignored(input: &Input, git_repos: &[GitRepo]) -> bool {
         return false;
     };
     let file = absolute(file);
-    let answers: Vec<bool> = git_repos
-        .iter()
-        .filter_map(|own| own.ignores(&file))
-        .collect();
-    !answers.is_empty() && !answers.contains(&false)
+    let mut answers = git_repos.iter().filter_map(|own| own.ignores(&file));
+    answers.next() == Some(true) && answers.all(|is_ignored| is_ignored)
 }
 
 /// Returns the bundle of the input at `position`, and the target that this input stands for.
@@ -157,20 +146,15 @@ fn load_target(
         }
         Err(reason) => {
             let message = format!("skipped: {}", reason.text);
-            loaded.notes.push(Note::about_file(
-                NoteKind::NotJudged,
-                deployer.place(""),
-                message,
-            ));
+            let note = Note::about_file(NoteKind::NotJudged, deployer.place(""), message);
+            loaded.notes.push(note);
             deployer.deploys.get_or_init(|| Err(reason));
         }
     }
     loaded.objects.insert(0, deployer);
     // The file counts once.
-    loaded.is_skipped = bundle
-        .targets()
-        .first()
-        .is_some_and(|first| first.pointer != target.pointer);
+    let first = bundle.targets().into_iter().next();
+    loaded.is_skipped = first.is_some_and(|first| first.pointer != target.pointer);
     loaded
 }
 
@@ -185,6 +169,15 @@ fn objects(
         return Err(Reason::new(Cause::NotRendered, "--no-render is set"));
     }
 
+    if let Some(file) = options
+        .kustomization()
+        .and_then(|it| ignore::needed_by(options.folder, &it))
+    {
+        let file = (reader.name)(&file);
+        let text = format!("its kustomization needs {file}, which a .fleetignore leaves out");
+        return Cause::MissingFile.fail(text);
+    }
+
     let mut changes = Changes::new(deployer, options.folder);
     let mut loaded = match (options.kustomization(), options.text("/kustomize/dir")) {
         (Some(folder), _) if options.has_chart() => {
@@ -195,10 +188,7 @@ fn objects(
         // Fleet then deploys the chart alone.
         (None, _) if options.has_chart() => Loaded::default(),
         (None, Some(folder)) => {
-            return Err(Reason::new(
-                Cause::MissingFile,
-                format!("there is no kustomization.yaml in {folder}"),
-            ));
+            return Cause::MissingFile.fail(format!("there is no kustomization.yaml in {folder}"));
         }
         (None, None) => manifests::load(options, reader)?,
     };
@@ -226,11 +216,8 @@ pub(super) fn in_namespace(changes: Changes, options: Options<'_>) -> Changes {
 /// Returns a target as an object like those of Flux. It has the fields of the file, at their lines.
 fn deployer(position: usize, input: &Input, bundle: &Bundle, target: &Target) -> Object {
     let options = bundle.options(&target.pointer);
-    let folder = bundle
-        .folder
-        .file_name()
-        .unwrap_or_default()
-        .to_string_lossy();
+    let folder = bundle.folder.file_name().unwrap_or_default();
+    let folder = folder.to_string_lossy();
     let identity = policy::ObjectRef {
         api_version: format!("{GROUP}/v1"),
         kind: BUNDLE.to_owned(),

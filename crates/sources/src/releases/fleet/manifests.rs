@@ -10,7 +10,6 @@ use std::sync::Arc;
 use manifest::Document;
 use serde_json::{Value, json};
 use walkdir::{DirEntry, WalkDir};
-use workload::glob;
 
 use crate::kustomize::build::{self, RenderOptions};
 use crate::kustomize::origin::{follow, operation};
@@ -19,12 +18,14 @@ use crate::model::input::{Content, ENDINGS, Input, Renderer};
 use crate::model::json::{self, texts};
 use crate::model::loaded::Loaded;
 use crate::model::object::{Object, Origin};
+use crate::model::paths::{absolute, is_hidden, or_here};
 use crate::model::place::Place;
 use crate::model::reason::{Cause, Reason};
 use crate::model::unsaved;
 use crate::read::file;
 use crate::read::stored::{as_stored, identity};
 use crate::releases::fleet::bundle::{Options, has_name};
+use crate::releases::fleet::ignore::is_ignored;
 
 const OVERLAYS: &str = "overlays";
 
@@ -39,46 +40,30 @@ pub(super) struct Reader<'a> {
 
 impl Reader<'_> {
     fn part(&self, path: &Path, content: Content) -> Input {
-        let folder = self
-            .input
-            .folder
-            .clone()
-            .unwrap_or_else(|| self.input.name.as_str().into());
+        let folder = self.input.folder.as_deref().unwrap_or(&self.input.name);
         let name = (self.name)(path);
-        let name = if name.is_empty() {
-            ".".to_owned()
-        } else {
-            name.trim_end_matches('/').to_owned()
-        };
         Input {
-            name,
+            name: or_here(name.trim_end_matches('/').as_ref())
+                .display()
+                .to_string(),
             content,
-            folder: Some(folder),
+            folder: Some(folder.into()),
         }
     }
 
     pub(super) fn file(&self, path: &Path) -> Loaded {
-        file::load(
-            self.position,
-            &self.part(path, Content::File(path.to_owned())),
-            false,
-        )
+        let input = self.part(path, Content::File(path.to_owned()));
+        file::load(self.position, &input, false)
     }
 
     pub(super) fn kustomization(&self, folder: &Path) -> Loaded {
-        let input = self.part(
-            folder,
-            Content::Folder(Renderer::Kustomize, folder.to_owned()),
-        );
+        let content = Content::Folder(Renderer::Kustomize, folder.to_owned());
+        let input = self.part(folder, content);
         // The places in the result begin with the path as it is given.
-        let is_today = crate::model::paths::absolute(Path::new(&input.name)) == folder;
-        let given = if is_today {
-            Path::new(&input.name)
-        } else {
-            folder
-        };
+        let given = Some(Path::new(&input.name)).filter(|given| absolute(given) == folder);
+        let given = given.unwrap_or(folder);
 
-        let load = |options| build::load(self.position, &input, given, options);
+        let load = |options| build::load(self.position, &input, given, None, options);
         self.render.map(load).unwrap_or_default()
     }
 }
@@ -133,57 +118,27 @@ fn files(folder: &Path) -> Vec<PathBuf> {
         let is_apart = ["fleet.yaml", "fleet.yml", "Chart.yaml"]
             .iter()
             .any(|file| entry.path().join(file).is_file());
-        let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-        entry.depth() == 0 || !(is_apart || is_hidden || is_ignored(folder, entry.path()))
+        let path = entry.path();
+        entry.depth() == 0 || !(is_apart || is_hidden(path) || is_ignored(folder, path))
     };
-    let real = fs::canonicalize(folder).unwrap_or_default();
-    let is_manifest = |file: &PathBuf| {
+    let is_manifest = |file: &Path| {
+        let ending = file.extension().unwrap_or_default();
         // Fleet refuses a link that leads out of the bundle.
-        let is_inside =
-            fs::canonicalize(file).is_ok_and(|file| file.starts_with(&real) && file.is_file());
-        is_inside
-            && !has_name(file)
-            && ENDINGS
-                .iter()
-                .any(|ending| file.extension() == Some(ending.as_ref()))
+        is_inside(file, folder) && !has_name(file) && ENDINGS.iter().any(|known| ending == *known)
     };
 
-    let entries = WalkDir::new(folder)
-        .sort_by_file_name()
-        .into_iter()
-        .filter_entry(is_taken);
-    let files = entries
-        .flatten()
-        .map(DirEntry::into_path)
-        .filter(is_manifest);
-    files
-        .filter_map(|file| Some(file.strip_prefix(folder).ok()?.to_owned()))
+    let entries = WalkDir::new(folder).sort_by_file_name().into_iter();
+    let entries = entries.filter_entry(is_taken).flatten();
+    entries
+        .filter(|entry| is_manifest(entry.path()))
+        .filter_map(|entry| Some(entry.path().strip_prefix(folder).ok()?.to_owned()))
         .collect()
 }
 
-/// Returns whether a `.fleetignore` in a bundle has a pattern for the name of a path, or for that of a folder above it.
-pub(super) fn is_ignored(bundle: &Path, path: &Path) -> bool {
-    let mut above = path
-        .ancestors()
-        .skip(1)
-        .take_while(|folder| folder.starts_with(bundle));
-    above.any(|folder| {
-        let list = fs::read_to_string(folder.join(".fleetignore")).unwrap_or_default();
-        let mut lines = list
-            .lines()
-            .map(str::trim_end)
-            .filter(|line| !line.starts_with('#'));
-        lines.any(|line| {
-            let mut between = path.ancestors().take_while(|inner| *inner != folder);
-            between.any(|inner| {
-                let name = inner.file_name().unwrap_or_default().to_string_lossy();
-                match line.strip_suffix("/*") {
-                    Some(wanted) => wanted == name && inner.is_dir(),
-                    None => glob::matches(line, &name),
-                }
-            })
-        })
-    })
+/// Returns whether a path leads to a file in a directory, also after all links are followed.
+pub(super) fn is_inside(file: &Path, folder: &Path) -> bool {
+    let real = [file, folder].map(fs::canonicalize);
+    matches!(real, [Ok(file), Ok(folder)] if file.is_file() && file.starts_with(&folder))
 }
 
 /// Returns the file that a patch is for, if the file is a patch.
@@ -230,15 +185,14 @@ fn patched(object: &Object, mut changes: Value) -> Result<Value, String> {
     }
 
     // A strategic merge differs only for lists in the kinds of Kubernetes.
-    if !has_list(&changes) || object.group().contains('.') && !object.group().ends_with(".k8s.io") {
+    if !has_list(&changes) || json::is_custom(object.group()) {
         json_patch::merge(&mut value, &changes);
         return Ok(value);
     }
     let metadata = json!({ "name": value["metadata"]["name"] });
-    json::merge(
-        &mut changes,
-        &json!({ "apiVersion": value["apiVersion"], "kind": value["kind"], "metadata": metadata }),
-    );
+    let identity =
+        json!({ "apiVersion": value["apiVersion"], "kind": value["kind"], "metadata": metadata });
+    json::merge(&mut changes, &identity);
     let fields = json!({ "patches": [{ "patch": changes.to_string(), "target": { "kind": value["kind"] } }] });
     let result = patch(&[value], &fields, Path::new(""))?.pop();
     result

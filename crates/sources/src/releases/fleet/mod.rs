@@ -7,6 +7,7 @@ pub(crate) mod bundle;
 pub(super) mod chart;
 mod fields;
 pub(super) mod git_repo;
+mod ignore;
 mod kustomization;
 pub(crate) mod load;
 mod manifests;

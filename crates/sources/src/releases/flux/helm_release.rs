@@ -9,15 +9,15 @@ use cluster::DEFAULT_NAMESPACE;
 use serde_json::Value;
 
 use crate::helm::charts::ChartName;
-use crate::helm::template::{self, HelmOptions};
+use crate::helm::template::HelmOptions;
 use crate::model::json::{list, text, texts};
 use crate::model::object::Object;
 use crate::model::reason::{Cause, Reason};
 use crate::releases::fields::Fields;
 use crate::releases::post_render::Changes;
-use crate::releases::release::{Chart, Deployed, Release};
-use crate::releases::repository::Repository;
-use crate::releases::values::{Values, entry};
+use crate::releases::release::{Deployed, Release};
+use crate::releases::repository::{Chart, Repository, missing};
+use crate::releases::values::{Values, entry, without_values_of};
 
 /// The longest name of a release.
 const MAX_NAME: usize = 53;
@@ -67,32 +67,21 @@ const CHART: Fields = Fields {
     without_effect: &["interval", "reconcileStrategy", "suspend", "verify"],
 };
 
-const VALUES_FROM: Fields = Fields {
-    read: &[
-        "kind",
-        "literal",
-        "name",
-        "optional",
-        "targetPath",
-        "valuesKey",
-    ],
-    without_effect: &[],
-};
-
-const POST_RENDERER: Fields = Fields {
-    read: &["kustomize"],
-    without_effect: &[],
-};
-
-const KUSTOMIZE: Fields = Fields {
-    read: &[
-        "images",
-        "patches",
-        "patchesJson6902",
-        "patchesStrategicMerge",
-    ],
-    without_effect: &[],
-};
+const VALUES_FROM: Fields = Fields::only(&[
+    "kind",
+    "literal",
+    "name",
+    "optional",
+    "targetPath",
+    "valuesKey",
+]);
+const POST_RENDERER: Fields = Fields::only(&["kustomize"]);
+const KUSTOMIZE: Fields = Fields::only(&[
+    "images",
+    "patches",
+    "patchesJson6902",
+    "patchesStrategicMerge",
+]);
 
 /// Reads a `HelmRelease`.
 pub(crate) fn read(
@@ -160,17 +149,11 @@ fn chart(
     spec: &Value,
     repository: &Repository<'_>,
 ) -> Result<(Chart, Vec<Values>), Reason> {
-    let Some(reference) = spec
-        .get("chartRef")
-        .filter(|reference| !reference.is_null())
-    else {
-        return described_chart(
-            object,
-            &spec["chart"]["spec"],
-            "spec.chart.spec",
-            repository,
-        );
-    };
+    let reference = &spec["chartRef"];
+    if reference.is_null() {
+        let spec = &spec["chart"]["spec"];
+        return described_chart(object, spec, "spec.chart.spec", repository);
+    }
 
     let kind = text(reference, "/kind").unwrap_or_default();
     let name = text(reference, "/name").unwrap_or_default();
@@ -189,10 +172,8 @@ fn chart(
         (Some(digest), _, tag) => format!("{}@{digest}", tag.unwrap_or_default()),
         (None, range, tag) => range.or(tag).unwrap_or_default().to_owned(),
     };
-    Ok((
-        Chart::Named(ChartName::in_registry(address, &version)),
-        Vec::new(),
-    ))
+    let chart = ChartName::in_registry(address, &version);
+    Ok((Chart::Named(chart), Vec::new()))
 }
 
 /// Returns the chart and the files of values in the specification of a `HelmChart`. `path` names that in messages.
@@ -213,41 +194,27 @@ fn described_chart(
         .chain(texts(spec, "/valuesFiles"));
     let is_optional = spec["ignoreMissingValuesFiles"] == true;
 
-    if !matches!(
-        text(spec, "/sourceRef/kind"),
-        Some("GitRepository" | "Bucket")
-    ) {
+    let kind = text(spec, "/sourceRef/kind");
+    if !matches!(kind, Some("GitRepository" | "Bucket")) {
         let chart =
             ChartName::in_repository(address, name, text(spec, "/version").unwrap_or_default());
         let values = files.map(|file| Values::packed(object, file, is_optional));
         return Ok((Chart::Named(chart), values.collect()));
     }
 
-    let folder = repository
-        .path(object, name)
-        .filter(|_| repository.is_own(object, address));
-    let folder = folder
-        .filter(|folder| folder.join(template::FILE).is_file())
-        .ok_or_else(|| {
-            let text = format!("its chart {name} is not a folder of this repository");
-            Reason::new(Cause::OtherRepository, text)
-        })?;
+    let is_own = repository.is_own(object, address);
+    let folder = repository.path(object, name).filter(|_| is_own);
+    let chart = repository.local_chart(object, name, folder)?;
 
     let mut values = Vec::new();
     for name in files {
         match repository.path(object, name) {
             Some(file) => values.push(Values::read(object, &file, repository)?),
             None if is_optional => {}
-            None => {
-                return Err(Reason::new(
-                    Cause::MissingFile,
-                    format!("its file {name} is not in this repository"),
-                ));
-            }
+            None => return Err(missing(name)),
         }
     }
-    let shown = repository.shown(object, &folder);
-    Ok((Chart::Folder(folder, shown), values))
+    Ok((chart, values))
 }
 
 /// Returns `valuesFrom` and `values`. For each reference that cannot be read, it adds a note.
@@ -273,9 +240,7 @@ fn own_values(
             if reference["optional"] != true || is_encrypted {
                 let kind = text(reference, "/kind").unwrap_or("object");
                 let name = text(reference, "/name").unwrap_or_default();
-                notes.push(format!(
-                    "checked without the values of the {kind} {name}, which cannot be read here"
-                ));
+                notes.push(without_values_of(kind, name));
             }
             continue;
         };

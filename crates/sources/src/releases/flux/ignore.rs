@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use crate::releases::glob;
 
+use crate::releases::repository::slashed;
 /// The rules in the files `.sourceignore`, and then those in `spec.ignore` of the source. They are written as in `.gitignore`.
 pub(crate) struct Ignore<'a> {
     root: &'a Path,
@@ -42,11 +43,7 @@ impl<'a> Ignore<'a> {
 
 /// Returns whether the rules of a folder leave out a file. `None` if none matches it.
 fn decide(rules: &str, folder: &Path, file: &Path) -> Option<bool> {
-    let names = file.strip_prefix(folder).ok()?.iter();
-    let path = names
-        .map(|name| name.to_string_lossy())
-        .collect::<Vec<_>>()
-        .join("/");
+    let path = slashed(file.strip_prefix(folder).ok()?);
 
     let rules = rules.lines().rev().map(str::trim_end);
     let mut rules = rules.filter(|rule| !rule.is_empty() && !rule.starts_with('#'));

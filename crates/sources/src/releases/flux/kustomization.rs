@@ -54,10 +54,7 @@ const SPEC: Fields = Fields {
     ],
 };
 
-const POST_BUILD: Fields = Fields {
-    read: &["substitute", "substituteFrom", "substituteStrategy"],
-    without_effect: &[],
-};
+const POST_BUILD: Fields = Fields::only(&["substitute", "substituteFrom", "substituteStrategy"]);
 
 /// Reads a `Kustomization`.
 pub(crate) fn read(
@@ -115,7 +112,7 @@ fn folder(
     };
     if !is_own {
         let text = format!(
-            "its folder {path} is in the {kind} {name}, which does not seem to be this repository"
+            "its directory {path} is in the {kind} {name}, which does not seem to be this repository"
         );
         return Err(Reason::new(Cause::OtherRepository, text));
     }
