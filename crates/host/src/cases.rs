@@ -11,6 +11,7 @@ use walkdir::WalkDir;
 use crate::engine::{Engine, Limits};
 use crate::error::Error;
 use crate::guest::Guest;
+use crate::installed::is_yaml;
 
 /// A case that has run.
 pub struct Tested {
@@ -26,12 +27,8 @@ pub struct Tested {
 /// The first file that cannot be read: the module, or a case.
 pub fn test(module: &Path, paths: &[PathBuf]) -> Result<Vec<Tested>> {
     let name = module.display().to_string();
-    let load = || {
-        anyhow::Ok(Guest::load(
-            &Engine::new(Limits::default()),
-            &fs::read(module)?,
-        )?)
-    };
+    let engine = Engine::new(Limits::default());
+    let load = || anyhow::Ok(Guest::load(&engine, &fs::read(module)?)?);
     let policy = load().with_context(|| name.clone())?;
     let mut tested = Vec::new();
     for file in files(paths)? {
@@ -49,11 +46,7 @@ fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
         let before = files.len();
         for entry in WalkDir::new(path).sort_by_file_name() {
             let entry = entry?;
-            let is_yaml = entry
-                .path()
-                .extension()
-                .is_some_and(|extension| extension == "yaml" || extension == "yml");
-            if entry.file_type().is_file() && (is_yaml || entry.depth() == 0) {
+            if entry.file_type().is_file() && (is_yaml(entry.path()) || entry.depth() == 0) {
                 files.push(entry.into_path());
             }
         }
@@ -78,11 +71,11 @@ fn run(case: &Case, policy: &Guest) -> Result<(), String> {
         Err(error) => return Err(format!("  {error}\n")),
     };
     case.run_with(
-        policy.grants().kinds().clone(),
+        policy.grants.kinds().clone(),
         &|payload: &[u8], world: &World| match &refusal {
             Some(answer) => Ok(answer.clone().into_bytes()),
             None => policy
-                .module()
+                .module
                 .validate(payload, world)
                 .map_err(|error| format!("  {error}\n")),
         },

@@ -40,17 +40,13 @@ impl Expression {
     /// Returns the value. `ask` returns that of a member, and is only called for members that can change the result.
     pub(crate) fn evaluate<E>(
         &self,
-        mut ask: impl FnMut(&str) -> Result<bool, E>,
+        ask: &mut impl FnMut(&str) -> Result<bool, E>,
     ) -> Result<bool, E> {
-        self.with(&mut ask)
-    }
-
-    fn with<E>(&self, ask: &mut dyn FnMut(&str) -> Result<bool, E>) -> Result<bool, E> {
         Ok(match self {
             Self::Member(name) => ask(name)?,
-            Self::Not(inner) => !inner.with(ask)?,
-            Self::And(left, right) => left.with(ask)? && right.with(ask)?,
-            Self::Or(left, right) => left.with(ask)? || right.with(ask)?,
+            Self::Not(inner) => !inner.evaluate(ask)?,
+            Self::And(left, right) => left.evaluate(ask)? && right.evaluate(ask)?,
+            Self::Or(left, right) => left.evaluate(ask)? || right.evaluate(ask)?,
         })
     }
 
@@ -105,8 +101,7 @@ fn one(rest: &mut &str) -> Result<Expression, String> {
     let end = text
         .find(|c: char| !c.is_alphanumeric() && c != '_')
         .unwrap_or(text.len());
-    let (name, after) = text.split_at(end);
-    let mut after = after;
+    let (name, mut after) = text.split_at(end);
     if name.is_empty() || !take(&mut after, "(") || !take(&mut after, ")") {
         return Err(unexpected(text));
     }
@@ -135,30 +130,18 @@ mod tests {
         ] {
             let mut order = Vec::new();
             let expression = Expression::try_from(text.to_owned()).unwrap();
-            let found = expression.evaluate(|name| {
+            let found = expression.evaluate(&mut |name| {
                 order.push(name.to_owned());
                 Ok::<bool, ()>(name == "yes")
             });
-            assert_eq!(
-                (found, order.join(" ").as_str()),
-                (Ok(value), asked),
-                "{text}"
-            );
+            assert_eq!((found, &*order.join(" ")), (Ok(value), asked), "{text}");
         }
         let deepest = format!("{}yes()", "!".repeat(MAX_LENGTH - 5));
         let expression = Expression::try_from(deepest.clone()).unwrap();
-        assert_eq!(
-            (
-                expression.members().count(),
-                expression.evaluate(|_| Ok::<bool, ()>(true))
-            ),
-            (1, Ok(false))
-        );
-        assert!(
-            Expression::try_from(format!("!{deepest}"))
-                .unwrap_err()
-                .contains("2001 bytes")
-        );
+        assert_eq!(expression.members().count(), 1);
+        assert_eq!(expression.evaluate(&mut |_| Ok::<_, ()>(true)), Ok(false));
+        let error = Expression::try_from(format!("!{deepest}")).unwrap_err();
+        assert!(error.contains("2001 bytes"));
         for text in ["", "a", "a() &&", "a() b()", "(a()", "a(1)"] {
             assert!(Expression::try_from(text.to_owned()).is_err(), "{text}");
         }

@@ -3,6 +3,7 @@
 //! Patterns and their errors are those of the host (`host_capabilities.rs` and `errors.rs` of its policy evaluator). As
 //! in the host, an empty list denies everything.
 
+use anyhow::{Result, bail, ensure};
 use corpus::Kinds;
 
 /// All operations of the host, except logging, which needs no grant.
@@ -27,55 +28,12 @@ pub(crate) struct Grants {
     kinds: Kinds,
 }
 
-/// The reason why a pattern of capabilities is refused. The texts are those of the host.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum PatternError {
-    /// The pattern is empty.
-    #[error("invalid pattern: pattern must not be empty")]
-    Empty,
-    /// A `*` is not the whole last segment.
-    #[error(
-        "invalid pattern {pattern:?}: wildcard '*' must be the entire last path segment (e.g. 'oci/*'), not a partial match"
-    )]
-    InvalidWildcard {
-        /// The pattern.
-        pattern: String,
-    },
-    /// No operation has this segment at this place.
-    #[error(
-        "invalid pattern {pattern:?}: unknown segment {segment:?}, valid options at this level are: {valid}"
-    )]
-    UnknownSegment {
-        /// The pattern.
-        pattern: String,
-        /// The first wrong segment.
-        segment: String,
-        /// The segments that are valid at this place.
-        valid: String,
-    },
-    /// The path ends before it names an operation.
-    #[error(
-        "invalid pattern {pattern:?}: not a complete capability path; use {suggestion:?} to allow all capabilities under it"
-    )]
-    Incomplete {
-        /// The pattern.
-        pattern: String,
-        /// The pattern that was probably meant.
-        suggestion: String,
-    },
-}
-
 impl Grants {
     /// Grants the capabilities that `patterns` name, and look-ups of these kinds. A pattern is `*`,
     /// `kubernetes/*`, `oci/v1/*` or `kubernetes/get_resource`, for example.
-    pub(crate) fn new(
-        patterns: impl IntoIterator<Item = impl AsRef<str>>,
-        kinds: Kinds,
-    ) -> Result<Self, PatternError> {
-        let patterns = patterns
-            .into_iter()
-            .map(|p| check(p.as_ref()))
-            .collect::<Result<_, _>>()?;
+    pub(crate) fn new(patterns: &[impl AsRef<str>], kinds: Kinds) -> Result<Self> {
+        let patterns = patterns.iter().map(|pattern| check(pattern.as_ref()));
+        let patterns = patterns.collect::<Result<_>>()?;
         Ok(Self { patterns, kinds })
     }
 
@@ -111,62 +69,43 @@ impl Grants {
 }
 
 /// Returns the pattern without blanks around it, if it is valid.
-fn check(pattern: &str) -> Result<String, PatternError> {
+fn check(pattern: &str) -> Result<String> {
     let trimmed = pattern.trim();
-    if trimmed.is_empty() {
-        return Err(PatternError::Empty);
-    }
-    if trimmed == "*" {
-        return Ok(trimmed.to_owned());
-    }
+    ensure!(
+        !trimmed.is_empty(),
+        "invalid pattern: pattern must not be empty"
+    );
     let path = trimmed.strip_suffix("/*").unwrap_or(trimmed);
-    if path.contains('*') || path.is_empty() {
-        return Err(PatternError::InvalidWildcard {
-            pattern: pattern.to_owned(),
-        });
-    }
-    let segments: Vec<&str> = path.split('/').collect();
-    for (depth, segment) in segments.iter().enumerate() {
-        let before = &segments[..depth];
-        let mut valid: Vec<&str> = OPERATIONS
-            .iter()
-            .map(|operation| operation.split('/').collect::<Vec<_>>())
-            .filter(|operation| operation.len() > depth && operation.starts_with(before))
-            .map(|operation| operation[depth])
-            .collect();
+    ensure!(
+        trimmed == "*" || !path.contains('*') && !path.is_empty(),
+        "invalid pattern {pattern:?}: wildcard '*' must be the entire last path segment (e.g. 'oci/*'), not a partial match"
+    );
+
+    let mut before = String::new();
+    for segment in trimmed.split('/') {
+        let rests = OPERATIONS.iter().filter_map(|it| it.strip_prefix(&before));
+        let mut valid = Vec::from_iter(rests.filter_map(|rest| rest.split('/').next()));
         valid.dedup();
-        if !valid.contains(segment) {
+        if !valid.contains(&segment) && (segment != "*" || valid.is_empty()) {
             let valid = valid.join(", ");
-            return Err(PatternError::UnknownSegment {
-                pattern: trimmed.to_owned(),
-                segment: (*segment).to_owned(),
-                valid,
-            });
+            bail!(
+                "invalid pattern {trimmed:?}: unknown segment {segment:?}, valid options at this level are: {valid}"
+            );
         }
+        before.extend([segment, "/"]);
     }
-    let is_operation = OPERATIONS.contains(&path);
-    match (is_operation, path == trimmed) {
-        (true, true) | (false, false) => Ok(trimmed.to_owned()),
-        (true, false) => {
-            let (pattern, segment) = (trimmed.to_owned(), "*".to_owned());
-            Err(PatternError::UnknownSegment {
-                pattern,
-                segment,
-                valid: String::new(),
-            })
-        }
-        (false, true) => Err(PatternError::Incomplete {
-            pattern: trimmed.to_owned(),
-            suggestion: format!("{trimmed}/*"),
-        }),
-    }
+    ensure!(
+        trimmed.ends_with('*') || OPERATIONS.contains(&trimmed),
+        "invalid pattern {trimmed:?}: not a complete capability path; use \"{trimmed}/*\" to allow all capabilities under it"
+    );
+    Ok(trimmed.to_owned())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn grants(patterns: &[&str]) -> Result<Grants, PatternError> {
+    fn grants(patterns: &[&str]) -> Result<Grants> {
         Grants::new(patterns, Kinds::new())
     }
 
@@ -226,14 +165,8 @@ mod tests {
             told("kubernetes"),
             "invalid pattern \"kubernetes\": not a complete capability path; use \"kubernetes/*\" to allow all capabilities under it"
         );
-        assert!(matches!(
-            grants(&["kubernetes/can_i/*"]),
-            Err(PatternError::UnknownSegment { .. })
-        ));
-        assert!(matches!(
-            grants(&["kubernetes/can_i/x"]),
-            Err(PatternError::UnknownSegment { .. })
-        ));
+        assert!(told("kubernetes/can_i/*").contains("unknown segment \"*\""));
+        assert!(told("kubernetes/can_i/x").contains("unknown segment \"x\""));
     }
 
     #[test]

@@ -15,14 +15,15 @@ use crate::error::Error;
 use crate::grants::Grants;
 use crate::metadata::{self, ContextAwareResource, Rule};
 use crate::module::Module;
-use crate::rules::{Matched, Matcher};
+use crate::rules::{Matched, matching};
 
 /// A policy with its settings. Clones share the code.
 #[derive(Clone)]
 pub(crate) struct Guest {
-    module: Module,
-    matcher: Matcher,
-    grants: Grants,
+    pub(crate) module: Module,
+    /// The requests that it gets, and the look-ups that it may make. An administrator may replace those of its metadata.
+    pub(crate) rules: Vec<Rule>,
+    pub(crate) grants: Grants,
     settings: Value,
 }
 
@@ -50,36 +51,9 @@ struct SettingsValidationResponse {
 }
 
 impl Guest {
-    /// Reads the content of a `.wasm` file, and has the policy check its settings.
-    ///
-    /// The policy may look up the kinds that its metadata lists under `contextAwareResources`.
-    pub(crate) fn new(
-        engine: &Engine,
-        wasm: &[u8],
-        settings: Map<String, Value>,
-    ) -> Result<Self, Error> {
-        Self::load(engine, wasm)?.with_settings(settings)
-    }
-
-    /// Does the same for a policy as an administrator installs it: with these grants, and with other rules if there are any.
-    pub(crate) fn installed(
-        engine: &Engine,
-        wasm: &[u8],
-        settings: Map<String, Value>,
-        rules: Option<Vec<Rule>>,
-        grants: Grants,
-    ) -> Result<Self, Error> {
-        let policy = Self::load(engine, wasm)?;
-        let matcher = rules.map_or_else(|| policy.matcher.clone(), Matcher::new);
-        Self {
-            matcher,
-            grants,
-            ..policy
-        }
-        .with_settings(settings)
-    }
-
     /// Reads the content of a `.wasm` file. The policy has no settings yet.
+    ///
+    /// It may look up the kinds that its metadata lists under `contextAwareResources`.
     pub(crate) fn load(engine: &Engine, wasm: &[u8]) -> Result<Self, Error> {
         let metadata = metadata::read(wasm).map_err(|error| Error::Module(format!("{error:#}")))?;
         if metadata.policy_type.as_deref() == Some("raw") {
@@ -89,7 +63,7 @@ impl Guest {
         }
         Ok(Self {
             module: Module::new(engine, wasm)?,
-            matcher: Matcher::new(metadata.rules),
+            rules: metadata.rules,
             grants: Grants::cluster_wide(kinds(metadata.context_aware_resources)),
             settings: Value::Object(Map::new()),
         })
@@ -105,23 +79,10 @@ impl Guest {
         let response: SettingsValidationResponse =
             policy.call("validate_settings", &policy.settings, &nothing)?;
         if !response.valid {
-            return Err(Error::Settings(
-                response
-                    .message
-                    .unwrap_or_else(|| "it gives no reason".to_owned()),
-            ));
+            let reason = response.message.as_deref().unwrap_or("it gives no reason");
+            return Err(Error::Settings(reason.to_owned()));
         }
         Ok(policy)
-    }
-
-    /// Returns its module.
-    pub(crate) fn module(&self) -> &Module {
-        &self.module
-    }
-
-    /// Returns the look-ups that it may make.
-    pub(crate) fn grants(&self) -> &Grants {
-        &self.grants
     }
 
     /// Returns the request that the policy gets when `object` is created, or `None` if its rules do not match.
@@ -132,7 +93,7 @@ impl Guest {
     ) -> Result<Option<Value>, Error> {
         let requests = Requests::new(cluster.resources());
         let request = requests.create(object)?;
-        let request = match self.matcher.matches(&request, cluster.resources()) {
+        let request = match matching(&self.rules, &request, cluster.resources()) {
             None => return Ok(None),
             Some(Matched::AsSent) => request,
             Some(Matched::As(api_version)) => requests.sent_as(api_version).create(object)?,
@@ -146,11 +107,8 @@ impl Guest {
         request: &Value,
         cluster: &Arc<Cluster>,
     ) -> Result<ValidationResponse, Error> {
-        self.call(
-            "validate",
-            &json!({"request": request, "settings": self.settings}),
-            cluster,
-        )
+        let payload = json!({"request": request, "settings": self.settings});
+        self.call("validate", &payload, cluster)
     }
 
     fn call<T: DeserializeOwned>(
@@ -159,14 +117,10 @@ impl Guest {
         payload: &Value,
         cluster: &Arc<Cluster>,
     ) -> Result<T, Error> {
-        let host = Host {
-            cluster: Arc::clone(cluster),
-            grants: self.grants.clone(),
-            is_authorized: None,
-        };
+        let host = Host::new(Arc::clone(cluster), self.grants.clone());
         let response = self
             .module
-            .call(operation, payload.to_string().as_bytes(), host)?;
+            .call(operation, &serde_json::to_vec(payload)?, host)?;
         Ok(serde_json::from_slice(&response)?)
     }
 }

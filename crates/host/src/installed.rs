@@ -35,7 +35,7 @@ pub struct Installed {
     name: String,
     spec: Spec,
     /// The policy; for a group its members, by their names.
-    members: BTreeMap<String, Arc<Guest>>,
+    members: BTreeMap<String, Guest>,
     conditions: Conditions,
     /// Whether it has exceeded its time limit. It is not asked again: it could do so for every object.
     is_stuck: AtomicBool,
@@ -108,13 +108,9 @@ pub fn modules(files: &[impl AsRef<Path>]) -> Result<Vec<Installed>> {
     }
     let engine = Engine::new(Limits::default());
     let load = |file: &Path| {
-        let policy = Guest::new(&engine, &fs::read(file)?, Map::new())?;
-        let name = file
-            .file_name()
-            .unwrap_or_default()
-            .to_string_lossy()
-            .into_owned();
-        let members = BTreeMap::from([(name.clone(), Arc::new(policy))]);
+        let policy = Guest::load(&engine, &fs::read(file)?)?.with_settings(Map::new())?;
+        let name = file.file_name().unwrap_or_default().display().to_string();
+        let members = BTreeMap::from([(name.clone(), policy)]);
         // Its metadata say whether it mutates.
         let spec = Spec {
             allowed_to_mutate: true,
@@ -142,10 +138,7 @@ pub fn policies(file: &Path, folder: Option<&Path>, compile: Compiler) -> Result
     let mut specs = Vec::new();
     if let Ok(entries) = fs::read_dir(file) {
         let mut files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
-        files.retain(|file| {
-            file.extension()
-                .is_some_and(|end| end == "yaml" || end == "yml")
-        });
+        files.retain(|file| is_yaml(file));
         files.sort();
         for file in &files {
             specs.extend(specs_in(file)?);
@@ -162,23 +155,18 @@ pub fn policies(file: &Path, folder: Option<&Path>, compile: Compiler) -> Result
     specs.into_iter().map(load).collect()
 }
 
+pub(crate) fn is_yaml(file: &Path) -> bool {
+    file.extension()
+        .is_some_and(|it| it == "yaml" || it == "yml")
+}
+
 /// Returns the policies in one file, with their names.
 fn specs_in(file: &Path) -> Result<Vec<(String, Spec)>> {
     let name = file.display().to_string();
-    let parsed = manifest::parse(
-        &name,
-        &fs::read(file).with_context(|| format!("cannot read {name}"))?,
-    );
-    if let Some(problem) = parsed.problems.first() {
-        bail!(
-            "{name}:{}:{}: {}",
-            problem.line,
-            problem.column,
-            problem.message
-        );
-    }
+    let text = fs::read(file).with_context(|| format!("cannot read {name}"))?;
+    let documents = manifest::parse(&name, &text).checked(&name);
     let mut specs = Vec::new();
-    for document in parsed.documents {
+    for document in documents.map_err(anyhow::Error::msg)? {
         let read = |pointer: &str, value: &Value| -> Result<Spec> {
             let place = document.locate(pointer);
             Spec::deserialize(value)
@@ -189,23 +177,17 @@ fn specs_in(file: &Path) -> Result<Vec<(String, Spec)>> {
                 if kind == "PolicyServer" {
                     continue;
                 }
-                let text = |pointer: &str| {
-                    document
-                        .value
-                        .pointer(pointer)
-                        .and_then(Value::as_str)
-                        .map(str::to_owned)
-                };
+                let text = |key: &str| document.value["metadata"][key].as_str();
                 let mut spec = read("/spec", &document.value["spec"])?;
                 spec.allowed_to_mutate = spec.mutating;
                 spec.own_namespace = kind
                     .starts_with("AdmissionPolicy")
-                    .then(|| text("/metadata/namespace").unwrap_or_else(|| "default".to_owned()));
+                    .then(|| text("namespace").unwrap_or("default").to_owned());
                 // The controller grants these to every policy.
                 for member in spec.policies.values_mut().chain([&mut spec.member]) {
                     member.host_capabilities = vec!["*".to_owned()];
                 }
-                specs.push((text("/metadata/name").unwrap_or_default(), spec));
+                specs.push((text("name").unwrap_or_default().to_owned(), spec));
             }
             // Other objects may lie in the same file.
             Some(_) => {}
@@ -246,21 +228,13 @@ impl Installed {
             let file = file_of(&member.module, folder)?;
             let wasm = fs::read(&file)
                 .with_context(|| format!("cannot read its module {}", file.display()))?;
-            let grants = Grants::new(
-                &member.host_capabilities,
-                kinds(member.context_aware_resources),
-            )?;
+            let kinds = kinds(member.context_aware_resources);
+            let grants = Grants::new(&member.host_capabilities, kinds)?;
+            let mut policy = Guest::load(engine, &wasm)?;
+            policy.grants = grants;
+            policy.rules = spec.rules.clone().unwrap_or(policy.rules);
             let settings = member.settings.unwrap_or_default();
-            anyhow::Ok((
-                name,
-                Arc::new(Guest::installed(
-                    engine,
-                    &wasm,
-                    settings,
-                    spec.rules.clone(),
-                    grants,
-                )?),
-            ))
+            anyhow::Ok((name, policy.with_settings(settings)?))
         };
         let members = members.into_iter().map(load).collect::<Result<_>>()?;
         Ok(Self {
@@ -286,7 +260,7 @@ impl Installed {
         object: &Arc<Value>,
         cluster: &Arc<Cluster>,
     ) -> Result<Vec<(Level, String)>> {
-        if self.is_stuck.load(Ordering::Relaxed) || !self.selects(object, cluster) {
+        if self.is_stuck.load(Ordering::Relaxed) || !self.spec.selects(object, cluster) {
             return Ok(Vec::new());
         }
         let mut requests = self
@@ -303,10 +277,9 @@ impl Installed {
             }
             _ => return Ok(Vec::new()),
         }
-        let judged = if self.spec.expression.is_some() {
-            self.judge_group(&request, cluster)
-        } else {
-            self.judge_one(&request, cluster)
+        let judged = match &self.spec.expression {
+            Some(expression) => self.judge_group(expression, &request, cluster),
+            None => self.judge_one(&request, cluster),
         };
         let (denial, warnings) = judged.inspect_err(|error| {
             self.is_stuck
@@ -316,14 +289,9 @@ impl Installed {
             Some(Mode::Monitor) => Level::Warning,
             _ => Level::Error,
         };
-        let warnings = warnings
-            .into_iter()
-            .map(|warning| (Level::Warning, warning));
-        Ok(denial
-            .map(|denial| (level, denial))
-            .into_iter()
-            .chain(warnings)
-            .collect())
+        let mut messages = Vec::from_iter(denial.map(|denial| (level, denial)));
+        messages.extend(warnings.into_iter().map(|it| (Level::Warning, it)));
+        Ok(messages)
     }
 
     /// Returns the reason for a denial, and the warnings.
@@ -336,17 +304,11 @@ impl Installed {
             return Ok((None, Vec::new()));
         };
         let response = policy.validate(request, cluster)?;
-        let own = response
-            .message
-            .clone()
-            .unwrap_or_else(|| "denied; the policy gives no reason".to_owned());
+        let own = response.message.as_deref();
+        let own = own.unwrap_or("denied; the policy gives no reason");
         let denial = if !response.accepted {
-            Some(
-                self.spec
-                    .message
-                    .as_ref()
-                    .map_or(own.clone(), |message| format!("{message}: {own}")),
-            )
+            let message = self.spec.message.as_ref();
+            Some(message.map_or(own.to_owned(), |message| format!("{message}: {own}")))
         } else if !self.spec.allowed_to_mutate && mutates(&response, request) {
             Some("the policy changes the object, but is not allowed to".to_owned())
         } else {
@@ -358,11 +320,12 @@ impl Installed {
     /// Evaluates the expression of a group. Like the policy-server, it asks only the members that the expression needs.
     fn judge_group(
         &self,
+        expression: &Expression,
         request: &Value,
         cluster: &Arc<Cluster>,
     ) -> Result<(Option<String>, Vec<String>), Error> {
         let mut causes = BTreeMap::new();
-        let ask = |name: &str| -> Result<bool, Error> {
+        let mut ask = |name: &str| -> Result<bool, Error> {
             let Some(policy) = self.members.get(name) else {
                 return Ok(false);
             };
@@ -377,12 +340,7 @@ impl Installed {
             causes.insert(name.to_owned(), cause);
             Ok(false)
         };
-        if self
-            .spec
-            .expression
-            .as_ref()
-            .map_or(Ok(true), |expression| expression.evaluate(ask))?
-        {
+        if expression.evaluate(&mut ask)? {
             return Ok((None, Vec::new()));
         }
         let causes = causes
@@ -391,55 +349,39 @@ impl Installed {
         let lines: Vec<String> = self.spec.message.iter().cloned().chain(causes).collect();
         Ok((Some(lines.join("\n")), Vec::new()))
     }
+}
 
+impl Spec {
     /// Returns whether the selectors of the policy select the object. Labels of a namespace count if the input has it.
     fn selects(&self, object: &Value, cluster: &Cluster) -> bool {
-        let namespace = object
-            .pointer("/metadata/namespace")
-            .and_then(Value::as_str)
-            .unwrap_or("default");
-        if self
-            .spec
-            .own_namespace
-            .as_deref()
-            .is_some_and(|own| own != namespace)
-        {
-            return false;
-        }
-        let is_namespace = object["apiVersion"] == "v1" && object["kind"] == "Namespace";
-        let found = if is_namespace {
-            None
+        let metadata = &object["metadata"];
+        let namespace = metadata["namespace"].as_str().unwrap_or("default");
+        let (name, around) = if object["apiVersion"] == "v1" && object["kind"] == "Namespace" {
+            (metadata["name"].as_str().unwrap_or_default(), object)
         } else {
-            cluster.find("v1", "Namespace", "", namespace).cloned()
+            let found = cluster.find("v1", "Namespace", "", namespace);
+            (namespace, found.map_or(&Value::Null, |found| found))
         };
-        let mut around = if is_namespace {
-            object.clone()
-        } else {
-            found.map(|found| (*found).clone()).unwrap_or_default()
-        };
-        let name = if is_namespace {
-            object
-                .pointer("/metadata/name")
-                .and_then(Value::as_str)
-                .unwrap_or_default()
-        } else {
-            namespace
-        };
-        around["metadata"]["labels"]["kubernetes.io/metadata.name"] = name.into();
-        matches(&self.spec.object_selector, object)
-            && matches(&self.spec.namespace_selector, &around)
+        let mut of_namespace = labels(around);
+        of_namespace.set("kubernetes.io/metadata.name", name);
+
+        self.own_namespace.as_ref().is_none_or(|it| it == namespace)
+            && matches(&self.object_selector, &labels(object))
+            && matches(&self.namespace_selector, &of_namespace)
     }
 }
 
-/// Returns whether a selector matches the labels of an object. Without a selector, it does.
-fn matches(selector: &Value, object: &Value) -> bool {
+fn labels(object: &Value) -> Labels {
+    let labels = Node::root(object).string_map_at("metadata.labels");
+    Labels::new(&labels.unwrap_or_default())
+}
+
+/// Returns whether a selector matches labels. Without a selector, it does.
+fn matches(selector: &Value, labels: &Labels) -> bool {
     let Ok(selector) = Selector::read(&Node::root(selector)) else {
         return true;
     };
-    let labels = Node::root(object)
-        .string_map_at("metadata.labels")
-        .unwrap_or_default();
-    selector.requirements().is_empty() || selector.matches(&Labels::new(&labels)) == Answer::Yes
+    selector.requirements().is_empty() || selector.matches(labels) == Answer::Yes
 }
 
 /// Returns whether the response changes the object of the request.
@@ -459,8 +401,18 @@ fn file_of(module: &str, folder: Option<&Path>) -> Result<PathBuf> {
     let name = name.split(['@', ':']).next().unwrap_or_default();
     let folder = folder.with_context(|| {
         format!(
-            "its module {module} is not here; pull it, and name its folder with --policy-modules"
+            "its module {module} is not here; pull it, and name its directory with --policy-modules"
         )
     })?;
     Ok(folder.join(format!("{}.wasm", name.trim_end_matches(".wasm"))))
+}
+
+#[test]
+fn a_namespace_whose_labels_are_no_mapping_has_only_its_name() {
+    let namespace = serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a", "labels": ["b"]}});
+    let spec = Spec {
+        namespace_selector: serde_json::json!({"matchLabels": {"kubernetes.io/metadata.name": "a"}}),
+        ..Spec::default()
+    };
+    assert!(spec.selects(&namespace, &Cluster::new([])));
 }

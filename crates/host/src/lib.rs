@@ -33,7 +33,6 @@ mod expression;
 mod grants;
 mod guest;
 mod installed;
-mod mask;
 mod memory;
 mod metadata;
 mod module;

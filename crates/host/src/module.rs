@@ -61,11 +61,7 @@ impl Module {
     ///
     /// The engine compares imports only when it makes an instance. This one has neither memory nor fuel, so it ends right after that.
     fn check_imports(&self) -> Result<(), Error> {
-        let host = Host {
-            cluster: Arc::new(Cluster::new([])),
-            grants: Grants::default(),
-            is_authorized: None,
-        };
+        let host = Host::new(Arc::new(Cluster::new([])), Grants::default());
         let limits = Limits {
             memory: 0,
             ..self.limits
@@ -123,15 +119,9 @@ impl Module {
     /// Calls `validate` as [`Module::call`] does, in the cluster of a case.
     pub(crate) fn validate(&self, payload: &[u8], world: &World) -> Result<Vec<u8>, Error> {
         let grants = Grants::cluster_wide(world.granted().clone());
-        self.call(
-            "validate",
-            payload,
-            Host {
-                cluster: Arc::clone(world.cluster()),
-                grants,
-                is_authorized: Some(world.is_authorized()),
-            },
-        )
+        let mut host = Host::new(Arc::clone(world.cluster()), grants);
+        host.is_authorized = Some(world.is_authorized());
+        self.call("validate", payload, host)
     }
 
     fn run(&self, store: &mut Store<State>) -> Trapping<Vec<u8>> {
@@ -155,30 +145,16 @@ impl Module {
         let State {
             operation, input, ..
         } = store.data();
-        let lengths = [
-            memory::length(operation.len())?,
-            memory::length(input.len())?,
-        ];
+        let length = |bytes| memory::length(bytes).map(|length| Val::I32(length.cast_signed()));
+        let lengths = [length(operation.len())?, length(input.len())?];
         let mut result = [Val::I32(0)];
-        call_in_time(
-            store,
-            guest_call,
-            &lengths.map(|length| Val::I32(length.cast_signed())),
-            &mut result,
-        )?;
+        call_in_time(store, guest_call, &lengths, &mut result)?;
         let succeeded = !matches!(result, [Val::I32(0)]);
 
         let state = store.data_mut();
-        match state.response.take() {
-            Some(response) if succeeded => Ok(response),
-            _ => Err(Error::Policy(
-                state
-                    .error
-                    .take()
-                    .unwrap_or_else(|| "it gives no response".to_owned()),
-            )
-            .into()),
-        }
+        let error = state.error.as_deref().unwrap_or("it gives no response");
+        let response = state.response.take().filter(|_| succeeded);
+        response.ok_or_else(|| Error::Policy(error.to_owned()).into())
     }
 
     /// Returns a new instance, whose start section has run.

@@ -5,7 +5,7 @@
 //! `plugin/webhook/generic/webhook.go`.
 //!
 //! Selectors of objects and namespaces, and CEL conditions, belong to the installation of a policy, not to its
-//! metadata. They would be more fields of [`Matcher`], checked after the rules.
+//! metadata.
 
 use cluster::Resources;
 use cluster::resources::join_api_version;
@@ -22,13 +22,6 @@ pub(crate) enum Matched {
     As(String),
 }
 
-/// The rules that decide which requests a policy sees.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Matcher {
-    /// The rules. At least one must match.
-    pub(crate) rules: Vec<Rule>,
-}
-
 /// The kinds whose requests no webhook ever sees (`IsExemptAdmissionConfigurationResource`). Otherwise, a webhook could
 /// block its own repair.
 const EXEMPT: [&str; 6] = [
@@ -40,55 +33,33 @@ const EXEMPT: [&str; 6] = [
     "MutatingAdmissionPolicyBinding",
 ];
 
-impl Matcher {
-    /// Returns the matcher of a policy with these rules.
-    pub(crate) fn new(rules: Vec<Rule>) -> Self {
-        Self { rules }
+/// Returns the API version in which a policy with these rules sees the request, or `None` if it does not see it.
+///
+/// As in `matchPolicy: Equivalent`, the default, the version of the request comes first. Then follow the version
+/// that the user addressed, and any other that the API server serves.
+pub(crate) fn matching(
+    rules: &[Rule],
+    request: &AdmissionRequest<'_>,
+    resources: &Resources,
+) -> Option<Matched> {
+    let kind = &request.kind;
+    if kind.group == "admissionregistration.k8s.io" && EXEMPT.contains(&&*kind.kind) {
+        return None;
     }
-
-    /// Returns the API version in which the policy sees the request, or `None` if it does not see it.
-    ///
-    /// As in `matchPolicy: Equivalent`, the default, the version of the request comes first. Then follow the version
-    /// that the user addressed, and any other that the API server serves.
-    pub(crate) fn matches(
-        &self,
-        request: &AdmissionRequest<'_>,
-        resources: &Resources,
-    ) -> Option<Matched> {
-        if request.kind.group == "admissionregistration.k8s.io"
-            && EXEMPT.contains(&&*request.kind.kind)
-        {
-            return None;
-        }
-        let (sent, asked) = (&request.resource, &request.request_resource);
-        let any = |group: &str, version: &str| {
-            self.rules
-                .iter()
-                .any(|rule| matches(rule, request, group, version))
-        };
-        let answer = |group: &str, version: &str| {
-            let is_sent = sent.group == group && sent.version == version;
-            if is_sent {
-                Matched::AsSent
-            } else {
-                Matched::As(join_api_version(group, version))
-            }
-        };
-        for resource in [sent, asked] {
-            if any(&resource.group, &resource.version) {
-                return Some(answer(&resource.group, &resource.version));
-            }
-        }
+    let (sent, asked) = (&request.resource, &request.request_resource);
+    let any = |group: &str, version: &str| {
+        let is_seen = rules.iter().any(|it| matches(it, request, group, version));
+        is_seen.then(|| Matched::As(join_api_version(group, version)))
+    };
+    if any(&sent.group, &sent.version).is_some() {
+        return Some(Matched::AsSent);
+    }
+    any(&asked.group, &asked.version).or_else(|| {
         // A subresource has another kind than its resource, so its other versions cannot be found by the kind.
-        if request.sub_resource.is_some() {
-            return None;
-        }
-        let equivalents = resources.equivalents(&sent.group, &sent.version, &request.kind.kind);
-        let other = equivalents
-            .iter()
-            .find(|resource| any(&resource.group, &resource.version))?;
-        Some(answer(&other.group, &other.version))
-    }
+        let others = resources.equivalents(&sent.group, &sent.version, &kind.kind);
+        let mut others = others.iter().filter(|_| request.sub_resource.is_none());
+        others.find_map(|other| any(&other.group, &other.version))
+    })
 }
 
 /// Returns whether the rule matches the request, as if its resource had this group and version.
@@ -115,8 +86,9 @@ mod tests {
     use super::*;
     use corpus::Requests;
 
-    fn rule(groups: &[&str], versions: &[&str], resources: &[&str], operations: &[&str]) -> Rule {
-        let own = |list: &[&str]| list.iter().map(|s| (*s).to_owned()).collect();
+    /// Returns a rule. Each argument is a list with commas.
+    fn rule(groups: &str, versions: &str, resources: &str, operations: &str) -> Rule {
+        let own = |list: &str| list.split(',').map(str::to_owned).collect();
         Rule {
             api_groups: own(groups),
             api_versions: own(versions),
@@ -129,8 +101,8 @@ mod tests {
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "s"}})
     }
 
-    fn sees(rules: Vec<Rule>, request: &AdmissionRequest<'_>) -> Option<Matched> {
-        Matcher::new(rules).matches(request, &Resources::built_in())
+    fn sees(rules: &[Rule], request: &AdmissionRequest<'_>) -> Option<Matched> {
+        matching(rules, request, &Resources::built_in())
     }
 
     #[test]
@@ -152,9 +124,9 @@ mod tests {
             ("", false, false),
         ];
         for (pattern, on_whole, on_scale) in cases {
-            let rules = || vec![rule(&["apps"], &["v1"], &[pattern], &["*"])];
-            assert_eq!(sees(rules(), &whole).is_some(), on_whole, "{pattern}");
-            assert_eq!(sees(rules(), &scale).is_some(), on_scale, "{pattern}");
+            let rules = [rule("apps", "v1", pattern, "*")];
+            assert_eq!(sees(&rules, &whole).is_some(), on_whole, "{pattern}");
+            assert_eq!(sees(&rules, &scale).is_some(), on_scale, "{pattern}");
         }
     }
 
@@ -163,30 +135,26 @@ mod tests {
         let resources = Resources::built_in();
         let object = set();
         let request = Requests::new(&resources).create(&object).unwrap();
-        let sets = &["statefulsets"][..];
+        let sets = "statefulsets";
         for good in [
-            rule(&["*"], &["*"], sets, &["*"]),
-            rule(
-                &["batch", "apps"],
-                &["v2", "v1"],
-                sets,
-                &["UPDATE", "CREATE"],
-            ),
+            rule("*", "*", sets, "*"),
+            rule("batch,apps", "v2,v1", sets, "UPDATE,CREATE"),
         ] {
-            assert_eq!(sees(vec![good], &request), Some(Matched::AsSent));
+            assert_eq!(sees(&[good], &request), Some(Matched::AsSent));
         }
-        let bad = [
-            rule(&[""], &["v1"], sets, &["CREATE"]),
-            rule(&["apps"], &["v2"], sets, &["CREATE"]),
-            rule(&["apps"], &["v1"], sets, &["UPDATE", "DELETE"]),
-            rule(&["apps"], &["v1"], sets, &[]),
+        let mut bad = [
+            rule("", "v1", sets, "CREATE"),
+            rule("apps", "v2", sets, "CREATE"),
+            rule("apps", "v1", sets, "UPDATE,DELETE"),
+            rule("apps", "v1", sets, ""),
         ];
-        for rule in &bad {
-            assert_eq!(sees(vec![rule.clone()], &request), None, "{rule:?}");
+        bad[3].operations.clear();
+        for rules in bad.chunks(1) {
+            assert_eq!(sees(rules, &request), None, "{rules:?}");
         }
         // Each list matches in one of the rules, but no rule matches in all lists.
-        assert_eq!(sees(bad.to_vec(), &request), None);
-        assert_eq!(sees(vec![], &request), None);
+        assert_eq!(sees(&bad, &request), None);
+        assert_eq!(sees(&[], &request), None);
     }
 
     #[test]
@@ -195,37 +163,21 @@ mod tests {
         let requests = Requests::new(&resources);
         let old = json!({"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget", "metadata": {"name": "b"}});
         let request = requests.create(&old).unwrap();
-        let rules = |version| {
-            vec![rule(
-                &["policy"],
-                &[version],
-                &["poddisruptionbudgets"],
-                &["CREATE"],
-            )]
-        };
-        assert_eq!(sees(rules("v1"), &request), Some(Matched::AsSent));
+        let rules = |version| [rule("policy", version, "poddisruptionbudgets", "CREATE")];
+        let as_other = |version: &str| Some(Matched::As(version.to_owned()));
+        assert_eq!(sees(&rules("v1"), &request), Some(Matched::AsSent));
         assert_eq!(
-            sees(rules("v1beta1"), &request),
-            Some(Matched::As("policy/v1beta1".to_owned()))
+            sees(&rules("v1beta1"), &request),
+            as_other("policy/v1beta1")
         );
-        assert_eq!(sees(rules("v2"), &request), None);
+        assert_eq!(sees(&rules("v2"), &request), None);
 
         let scaler = json!({"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "h"}});
         let request = requests.create(&scaler).unwrap();
-        let scalers = |version| {
-            vec![rule(
-                &["autoscaling"],
-                &[version],
-                &["horizontalpodautoscalers"],
-                &["*"],
-            )]
-        };
-        assert_eq!(
-            sees(scalers("v1"), &request),
-            Some(Matched::As("autoscaling/v1".to_owned()))
-        );
+        let scalers = [rule("autoscaling", "v1", "horizontalpodautoscalers", "*")];
+        assert_eq!(sees(&scalers, &request), as_other("autoscaling/v1"));
         let sent = requests.sent_as("autoscaling/v1").create(&scaler).unwrap();
-        assert_eq!(sees(scalers("v1"), &sent), Some(Matched::AsSent));
+        assert_eq!(sees(&scalers, &sent), Some(Matched::AsSent));
         assert_eq!(sent.object.unwrap()["apiVersion"], "autoscaling/v1");
         assert_eq!(sent.request_kind.version, "v2");
     }
@@ -236,9 +188,6 @@ mod tests {
         let hook = json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
             "metadata": {"name": "w"}});
         let request = Requests::new(&resources).create(&hook).unwrap();
-        assert_eq!(
-            sees(vec![rule(&["*"], &["*"], &["*/*"], &["*"])], &request),
-            None
-        );
+        assert_eq!(sees(&[rule("*", "*", "*/*", "*")], &request), None);
     }
 }

@@ -9,15 +9,6 @@ use serde_json::{Map, Value, json};
 use workload::Node;
 use workload::selector::{Answer, Labels, Selector};
 
-/// The reason why a selector cannot be read.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{0}")]
-pub(crate) struct SelectorError(String);
-
-fn error<T>(text: impl Into<String>) -> Result<T, SelectorError> {
-    Err(SelectorError(text.into()))
-}
-
 /// A parsed label selector. Every requirement must hold. Without requirements, it matches everything.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LabelSelector {
@@ -28,7 +19,7 @@ pub(crate) struct LabelSelector {
 
 impl LabelSelector {
     /// Reads a selector such as `a=b,c!=d,e in (f,g),h,!i,j>1`. As in Kubernetes, a NUL ends the text.
-    pub(crate) fn parse(text: &str) -> Result<Self, SelectorError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let text = text.split('\0').next().unwrap_or_default().trim_ascii();
         let mut is_in_list = false;
         let terms = text.split(|letter| {
@@ -38,31 +29,25 @@ impl LabelSelector {
 
         let (mut expressions, mut bounds) = (Vec::new(), Vec::new());
         for term in terms.filter(|_| !text.is_empty()).map(str::trim_ascii) {
-            let unreadable = || SelectorError(format!("unable to parse requirement: {term:?}"));
+            let unreadable = || format!("unable to parse requirement: {term:?}");
             let (key, operator, values) = requirement(term).ok_or_else(unreadable)?;
-            let operator = match (operator, &values[..]) {
-                (">" | "<", [bound]) => {
-                    let order = if operator == ">" {
-                        Ordering::Greater
-                    } else {
-                        Ordering::Less
-                    };
-                    let bound = bound
-                        .parse::<i64>()
-                        .ok()
-                        .filter(|_| !bound.starts_with(['+', '-']));
-                    bounds.push((key.to_owned(), order, bound.ok_or_else(unreadable)?));
-                    expressions.push(json!({ "key": key, "operator": "Exists" }));
+            let order = match operator {
+                ">" => Ordering::Greater,
+                "<" => Ordering::Less,
+                _ => {
+                    expressions.push(json!({ "key": key, "operator": operator, "values": values }));
                     continue;
                 }
-                _ => operator,
             };
-            expressions.push(json!({ "key": key, "operator": operator, "values": values }));
+            let bound = values.first().filter(|it| !it.starts_with(['+', '-']));
+            let bound = bound.and_then(|bound| bound.parse().ok());
+            bounds.push((key.to_owned(), order, bound.ok_or_else(unreadable)?));
+            expressions.push(json!({ "key": key, "operator": "Exists" }));
         }
 
         match Selector::read(&Node::root(&json!({ "matchExpressions": expressions }))) {
             Ok(selector) => Ok(Self { selector, bounds }),
-            Err(problem) => error(format!("unable to parse requirement: {problem}")),
+            Err(problem) => Err(format!("unable to parse requirement: {problem}")),
         }
     }
 
@@ -113,11 +98,8 @@ fn requirement(term: &str) -> Option<(&str, &str, Vec<&str>)> {
         "notin" => "NotIn",
         _ => return None,
     };
-    Some((
-        key,
-        operator,
-        list.split(',').map(str::trim_ascii).collect(),
-    ))
+    let values = list.split(',').map(str::trim_ascii);
+    Some((key, operator, values.collect()))
 }
 
 /// A parsed field selector.
@@ -138,23 +120,24 @@ struct Term {
 
 impl FieldSelector {
     /// Reads a selector such as `metadata.name=a,metadata.namespace!=b`.
-    pub(crate) fn parse(text: &str) -> Result<Self, SelectorError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let mut selector = Self::default();
-        for part in field_terms(text) {
-            if part.is_empty() {
-                continue;
-            }
-            let Some((field, equals, value)) = split_term(part) else {
-                return error(format!(
-                    "invalid selector: '{text}'; can't understand '{part}'"
-                ));
-            };
+        // A backslash protects a comma.
+        let mut is_escaped = false;
+        let parts = text.split(|letter| {
+            let is_separator = letter == ',' && !is_escaped;
+            is_escaped = letter == '\\' && !is_escaped;
+            is_separator
+        });
+        for part in parts.filter(|part| !part.is_empty()) {
+            let (field, equals, value) = split_term(part)
+                .ok_or_else(|| format!("invalid selector: '{text}'; can't understand '{part}'"))?;
             let value = unescape(value)?;
             let is_namespace = match field {
                 "metadata.name" => false,
                 "metadata.namespace" => true,
                 _ => {
-                    return error(format!(
+                    return Err(format!(
                         "field label not supported: {field} (offline, only metadata.name and metadata.namespace are)"
                     ));
                 }
@@ -178,57 +161,29 @@ impl FieldSelector {
     }
 }
 
-/// Splits at commas that no backslash protects.
-fn field_terms(text: &str) -> Vec<&str> {
-    let mut terms = Vec::new();
-    let (mut start, mut escaped) = (0, false);
-    for (index, c) in text.char_indices() {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' => escaped = true,
-            ',' => {
-                terms.push(&text[start..index]);
-                start = index + 1;
-            }
-            _ => {}
-        }
-    }
-    terms.push(&text[start..]);
-    terms
-}
-
 /// Splits a term into the field, whether the value must be equal, and the value as written.
 fn split_term(term: &str) -> Option<(&str, bool, &str)> {
-    for (index, _) in term.char_indices() {
-        for (operator, equals) in [("!=", false), ("==", true), ("=", true)] {
-            if let Some(value) = term[index..].strip_prefix(operator) {
-                return Some((&term[..index], equals, value));
-            }
-        }
-    }
-    None
+    let (field, value) = term.split_once('=')?;
+    Some(match field.strip_suffix('!') {
+        Some(field) => (field, false, value),
+        None => (field, true, value.strip_prefix('=').unwrap_or(value)),
+    })
 }
 
-fn unescape(value: &str) -> Result<String, SelectorError> {
+fn unescape(value: &str) -> Result<String, String> {
+    let invalid = |reason: String| Err(format!("invalid field selector: {reason}"));
     let mut plain = String::with_capacity(value.len());
     let mut characters = value.chars();
     while let Some(c) = characters.next() {
         match c {
             '\\' => match characters.next() {
                 Some(escaped @ ('\\' | ',' | '=')) => plain.push(escaped),
-                Some(other) => {
-                    return error(format!(
-                        "invalid field selector: invalid escape sequence: \\{other}"
-                    ));
+                other => {
+                    let other = String::from_iter(other);
+                    return invalid(format!("invalid escape sequence: \\{other}"));
                 }
-                None => return error("invalid field selector: invalid escape sequence: \\"),
             },
-            ',' | '=' => {
-                return error(format!(
-                    "invalid field selector: unescaped character in value: {}",
-                    u32::from(c)
-                ));
-            }
+            ',' | '=' => return invalid(format!("unescaped character in value: {}", u32::from(c))),
             other => plain.push(other),
         }
     }
@@ -279,7 +234,11 @@ mod tests {
     #[test]
     fn label_selectors_match_as_kubernetes_does() {
         let labels = json!({"app": "zk", "tier": "db", "empty": "", "null": null, "number": 7, "n": "10", "in": "a"});
-        let labels = labels.as_object();
+        let matches = |text| {
+            LabelSelector::parse(text)
+                .unwrap()
+                .matches(labels.as_object())
+        };
         for selector in [
             "",
             " ",
@@ -303,10 +262,7 @@ mod tests {
             "in in (a)",
             "!number",
         ] {
-            assert!(
-                LabelSelector::parse(selector).unwrap().matches(labels),
-                "{selector}"
-            );
+            assert!(matches(selector), "{selector}");
         }
         for selector in [
             "app=x",
@@ -326,10 +282,7 @@ mod tests {
             "number",
             "number=7",
         ] {
-            assert!(
-                !LabelSelector::parse(selector).unwrap().matches(labels),
-                "{selector}"
-            );
+            assert!(!matches(selector), "{selector}");
         }
         assert!(LabelSelector::parse("!a").unwrap().matches(None));
         assert!(!LabelSelector::parse("a").unwrap().matches(None));
@@ -338,7 +291,7 @@ mod tests {
     /// Each text on the right is the answer of the API server to the selector on the left.
     #[test]
     fn field_selector_errors_read_as_the_api_servers() {
-        let told = |text| FieldSelector::parse(text).unwrap_err().to_string();
+        let told = |text| FieldSelector::parse(text).unwrap_err();
         assert_eq!(
             told("metadata.name"),
             "invalid selector: 'metadata.name'; can't understand 'metadata.name'"

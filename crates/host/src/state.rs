@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use wasmi::errors::{LimiterError, MemoryError, TableError};
-use wasmi::{Caller, ResourceLimiter};
+use wasmi::{Caller, Linker, ResourceLimiter};
 
 use crate::calls::{CallError, Host};
 use crate::engine::Limits;
@@ -153,18 +153,28 @@ impl ResourceLimiter for State {
     }
 }
 
-/// Answers a call to the host. Binding, namespace, operation and payload are given by pointer and length.
-pub(crate) fn call_host(
-    caller: &mut Caller<'_, State>,
-    arguments: [(u32, u32); 4],
-) -> Trapping<Result<Arc<[u8]>, CallError>> {
-    let (memory, state) = memory::of(caller)?;
-    let [binding, namespace, operation, payload] =
-        arguments.map(|(pointer, length)| memory::read(memory, pointer, length));
-    let (binding, namespace, operation) = (
-        from_utf8(binding?).map_err(trap)?,
-        from_utf8(namespace?).map_err(trap)?,
-        from_utf8(operation?).map_err(trap)?,
-    );
-    Ok(state.host.call(binding, namespace, operation, payload?))
+/// Hands the answer of the host to the module, and returns the result of the import.
+type Deliver = fn(&mut State, Result<Arc<[u8]>, CallError>) -> Trapping<u32>;
+
+/// Defines the import by which a module calls its host. Binding, namespace, operation and payload are given by pointer and length.
+pub(crate) fn add_host_call(
+    linker: &mut Linker<State>,
+    module: &str,
+    name: &str,
+    deliver: Deliver,
+) -> Trapping<()> {
+    let call = move |mut caller: Caller<'_, State>, b, b_len, n, n_len, o, o_len, p, p_len| {
+        let (memory, state) = memory::of(&mut caller)?;
+        let [binding, namespace, operation, payload] =
+            [(b, b_len), (n, n_len), (o, o_len), (p, p_len)]
+                .map(|(pointer, length)| memory::read(memory, pointer, length));
+        let text = |bytes| from_utf8(bytes).map_err(trap);
+        let (binding, namespace) = (text(binding?)?, text(namespace?)?);
+        let answer = state
+            .host
+            .call(binding, namespace, text(operation?)?, payload?);
+        deliver(state, answer)
+    };
+    linker.func_wrap(module, name, call)?;
+    Ok(())
 }

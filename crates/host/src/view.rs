@@ -1,182 +1,79 @@
-//! Writes objects as the host shows them, directly to JSON. So no object is copied to leave out fields.
+//! Shows objects to a policy as the host does.
 
-use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
-use serde_json::{Map, Value};
-
-use crate::mask::{Mask, Node};
+use serde_json::{Map, Value, json};
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// The form in which the objects of one answer are written.
-#[derive(Clone, Copy)]
-pub(crate) struct Style<'a> {
-    /// The `apiVersion` and `kind` to write, if any. In the lists of an API server, items of built-in kinds have
-    /// neither.
-    pub(crate) types: Option<(&'a str, &'a str)>,
-    /// Whether the object comes from the host's reflector, which cleans `metadata`
-    /// (`callback_handler/kubernetes/reflector.rs`).
-    pub(crate) reflected: bool,
-    /// The fields to keep. `apiVersion`, `kind` and `metadata` are always kept.
-    pub(crate) mask: Option<&'a Mask>,
-}
+/// The fields of an object that a policy wants to see, by the rules of the host (`callback_handler/kubernetes/field_mask.rs`):
+///
+/// * A mask is a path of keys, joined by dots. So it cannot name a key that contains a dot.
+/// * In a sequence, the mask applies to each item.
+/// * A mask keeps everything below its end, unless another mask continues from there.
+/// * Without masks, everything is kept. `apiVersion`, `kind` and `metadata` are always kept.
+pub(crate) type Masks = Vec<String>;
 
-/// An object in its effective namespace, which is empty for cluster-wide kinds.
-pub(crate) struct View<'a> {
-    pub(crate) object: &'a Map<String, Value>,
-    pub(crate) namespace: &'a str,
-    pub(crate) style: Style<'a>,
-}
+/// Returns the masked fields of an object, in its effective namespace. That is empty for cluster-wide kinds.
+pub(crate) fn shown(
+    mut object: Map<String, Value>,
+    namespace: &str,
+    masks: Option<&Masks>,
+) -> Value {
+    let masks = Vec::from_iter(masks.into_iter().flatten().map(String::as_str));
+    object.retain(|key, value| {
+        matches!(&**key, "apiVersion" | "kind" | "metadata") || mask_field(key, value, &masks)
+    });
 
-impl Serialize for View<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(None)?;
-        if let Some((api_version, kind)) = self.style.types {
-            map.serialize_entry("apiVersion", api_version)?;
-            map.serialize_entry("kind", kind)?;
-        }
-        let metadata = Metadata {
-            fields: self.object.get("metadata").and_then(Value::as_object),
-            namespace: self.namespace,
-            reflected: self.style.reflected,
-        };
-        map.serialize_entry("metadata", &metadata)?;
-        let root = self
-            .style
-            .mask
-            .map(Mask::root)
-            .filter(|root| !root.keeps_all());
-        for (key, value) in self.object {
-            if matches!(key.as_str(), "apiVersion" | "kind" | "metadata") {
-                continue;
-            }
-            match root {
-                None => map.serialize_entry(key, value)?,
-                Some(root) => {
-                    if let Some(node) = root.below(key) {
-                        map.serialize_entry(key, &Masked { value, node })?;
-                    }
-                }
-            }
-        }
-        map.end()
+    let mut metadata = match object.remove("metadata") {
+        Some(Value::Object(metadata)) => metadata,
+        _ => Map::new(),
+    };
+    // The host reads metadata into a typed value, which has no nulls.
+    metadata.retain(|_, value| !value.is_null());
+    if !namespace.is_empty() {
+        metadata.insert("namespace".to_owned(), namespace.into());
     }
+    object.insert("metadata".to_owned(), metadata.into());
+    object.into()
 }
 
-struct Metadata<'a> {
-    fields: Option<&'a Map<String, Value>>,
-    namespace: &'a str,
-    reflected: bool,
-}
-
-impl Serialize for Metadata<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(None)?;
-        if !self.namespace.is_empty() {
-            map.serialize_entry("namespace", self.namespace)?;
-        }
-        if self.reflected {
-            let annotations = self.fields.and_then(|fields| fields.get("annotations"));
-            map.serialize_entry(
-                "annotations",
-                &Annotations(annotations.and_then(Value::as_object)),
-            )?;
-            map.serialize_entry("managedFields", &[(); 0])?;
-        }
-        for (key, value) in self.fields.into_iter().flatten() {
-            let written = match key.as_str() {
-                "namespace" => !self.namespace.is_empty(),
-                "annotations" | "managedFields" => self.reflected,
-                _ => false,
-            };
-            // The host reads metadata into a typed value, which has no nulls.
-            if !written && !value.is_null() {
-                map.serialize_entry(key, value)?;
-            }
-        }
-        map.end()
+/// Cleans the metadata of a shown object, as the host does in lists (`callback_handler/kubernetes/reflector.rs`).
+pub(crate) fn reflected(mut object: Value) -> Value {
+    let metadata = &mut object["metadata"];
+    metadata["managedFields"] = json!([]);
+    match &mut metadata["annotations"] {
+        Value::Object(annotations) => drop(annotations.remove(LAST_APPLIED)),
+        other => *other = json!({}),
     }
+    object
 }
 
-struct Annotations<'a>(Option<&'a Map<String, Value>>);
-
-impl Serialize for Annotations<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(
-            self.0
-                .into_iter()
-                .flatten()
-                .filter(|(key, _)| *key != LAST_APPLIED),
-        )
-    }
+/// Returns whether the masks keep a field, and removes the parts of its value that they leave out.
+fn mask_field(key: &str, value: &mut Value, masks: &[&str]) -> bool {
+    let own = masks.iter().map(|mask| mask.splitn(2, '.'));
+    let own = own.filter_map(|mut steps| (steps.next()? == key).then(|| steps.next()));
+    let rests: Vec<Option<&str>> = own.collect();
+    mask(value, &Vec::from_iter(rests.iter().flatten().copied()));
+    masks.is_empty() || !rests.is_empty()
 }
 
-struct Masked<'a> {
-    value: &'a Value,
-    node: Node<'a>,
-}
-
-impl Serialize for Masked<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.node.keeps_all() {
-            return self.value.serialize(serializer);
-        }
-        match self.value {
-            Value::Object(fields) => {
-                let mut map = serializer.serialize_map(None)?;
-                for (key, value) in fields {
-                    if let Some(node) = self.node.below(key) {
-                        map.serialize_entry(key, &Masked { value, node })?;
-                    }
-                }
-                map.end()
-            }
-            Value::Array(items) => {
-                let mut seq = serializer.serialize_seq(Some(items.len()))?;
-                for value in items {
-                    seq.serialize_element(&Masked {
-                        value,
-                        node: self.node,
-                    })?;
-                }
-                seq.end()
-            }
-            scalar => scalar.serialize(serializer),
-        }
+fn mask(value: &mut Value, masks: &[&str]) {
+    match value {
+        _ if masks.is_empty() => {}
+        Value::Object(fields) => fields.retain(|key, value| mask_field(key, value, masks)),
+        Value::Array(items) => items.iter_mut().for_each(|item| mask(item, masks)),
+        _ => {}
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
-    use serde_json::json;
-
     use super::*;
 
-    fn shown(object: &Value, namespace: &str, style: Style<'_>) -> Value {
-        let object = object.as_object().unwrap();
-        serde_json::from_str(
-            &serde_json::to_string(&View {
-                object,
-                namespace,
-                style,
-            })
-            .unwrap(),
-        )
-        .unwrap()
-    }
-
-    fn masked(object: &Value, paths: &[&str]) -> Value {
-        let paths: BTreeSet<String> = paths.iter().map(|path| (*path).to_owned()).collect();
-        shown(
-            object,
-            "",
-            Style {
-                types: None,
-                reflected: false,
-                mask: Some(&Mask::new(&paths)),
-            },
-        )
+    fn masked(object: &Value, masks: &[&str]) -> Value {
+        let masks = masks.iter().map(ToString::to_string).collect();
+        let mut object = object.as_object().unwrap().clone();
+        object.retain(|key, _| key != "apiVersion" && key != "kind");
+        shown(object, "", Some(&masks))
     }
 
     #[test]
@@ -201,6 +98,9 @@ mod tests {
             json!({"nodeName": "n"})
         );
         assert_eq!(masked(&object, &["gone"]), json!({"metadata": metadata}));
+        assert_eq!(masked(&object, &[""]), json!({"metadata": metadata}));
+        let endless = "spec.".repeat(200_000);
+        assert_eq!(masked(&object, &[&endless])["spec"], json!({}));
         assert_eq!(masked(&object, &[])["spec"], object["spec"]);
     }
 
@@ -219,36 +119,20 @@ mod tests {
 
     #[test]
     fn reflected_metadata_is_clean_and_the_rest_is_not() {
-        let object = json!({"metadata": {"name": "x", "managedFields": [{"manager": "m"}], "creationTimestamp": null,
+        let object = json!({"kind": "Pod", "metadata": {"name": "x", "managedFields": [{"manager": "m"}], "creationTimestamp": null,
             "annotations": {LAST_APPLIED: "{}", "kept": "1"}}});
-        let reflected = Style {
-            types: None,
-            reflected: true,
-            mask: None,
-        };
-        assert_eq!(
-            shown(&object, "ns", reflected)["metadata"],
-            json!({"name": "x", "namespace": "ns", "managedFields": [], "annotations": {"kept": "1"}})
-        );
-        assert_eq!(
-            shown(&json!({}), "", reflected)["metadata"],
-            json!({"managedFields": [], "annotations": {}})
-        );
-        let plain = shown(
-            &object,
-            "ns",
-            Style {
-                types: Some(("v1", "Pod")),
-                reflected: false,
-                mask: None,
-            },
-        );
+        let plain = shown(object.as_object().unwrap().clone(), "ns", None);
         let mut wanted = object["metadata"].clone();
         wanted["namespace"] = json!("ns");
         wanted.as_object_mut().unwrap().remove("creationTimestamp");
+        assert_eq!(plain, json!({"kind": "Pod", "metadata": wanted}));
         assert_eq!(
-            plain,
-            json!({"apiVersion": "v1", "kind": "Pod", "metadata": wanted})
+            reflected(plain)["metadata"],
+            json!({"name": "x", "namespace": "ns", "managedFields": [], "annotations": {"kept": "1"}})
+        );
+        assert_eq!(
+            reflected(shown(Map::new(), "", None))["metadata"],
+            json!({"managedFields": [], "annotations": {}})
         );
     }
 }

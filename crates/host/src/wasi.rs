@@ -10,7 +10,7 @@ use wasmi::{Caller, ExternType, Linker, Val, ValType};
 
 use crate::error::{Trapping, trap};
 use crate::memory;
-use crate::state::{State, call_host};
+use crate::state::{State, add_host_call};
 
 const WASI: &str = "wasi_snapshot_preview1";
 
@@ -39,109 +39,68 @@ pub(crate) fn add_to_linker(linker: &mut Linker<State>, module: &wasmi::Module) 
         }
     }
     linker
-        .func_wrap(
-            WASI,
-            "args_sizes_get",
-            |mut module: Module, count: u32, size: u32| {
-                let (memory, state) = memory::of(&mut module)?;
-                memory::write(memory, count, &2_u32.to_le_bytes())?;
-                memory::write(
-                    memory,
-                    size,
-                    &memory::length(arguments(state).len())?.to_le_bytes(),
-                )?;
-                Ok(SUCCESS)
-            },
-        )?
-        .func_wrap(
-            WASI,
-            "args_get",
-            |mut module: Module, list: u32, text: u32| {
-                let (memory, state) = memory::of(&mut module)?;
-                let second = text.wrapping_add(memory::length(PROGRAM.len())?);
-                memory::write(
-                    memory,
-                    list,
-                    &[text.to_le_bytes(), second.to_le_bytes()].concat(),
-                )?;
-                memory::write(memory, text, arguments(state).as_bytes())?;
-                Ok(SUCCESS)
-            },
-        )?
-        .func_wrap(
-            WASI,
-            "environ_sizes_get",
-            |mut module: Module, count: u32, size: u32| {
-                let (memory, _) = memory::of(&mut module)?;
-                memory::write(memory, count, &[0; 4])?;
-                memory::write(memory, size, &[0; 4])?;
-                Ok(SUCCESS)
-            },
-        )?
+        .func_wrap(WASI, "args_sizes_get", args_sizes_get)?
+        .func_wrap(WASI, "args_get", args_get)?
+        .func_wrap(WASI, "environ_sizes_get", environ_sizes_get)?
         .func_wrap(WASI, "environ_get", |_: u32, _: u32| SUCCESS)?
-        .func_wrap(
-            WASI,
-            "clock_time_get",
-            |mut module: Module, _clock: u32, _precision: u64, time: u32| {
-                let (memory, _) = memory::of(&mut module)?;
-                memory::write(
-                    memory,
-                    time,
-                    &u64::try_from(now().as_nanos()).map_err(trap)?.to_le_bytes(),
-                )?;
-                Ok(SUCCESS)
-            },
-        )?
+        .func_wrap(WASI, "clock_time_get", clock_time_get)?
         .func_wrap(WASI, "fd_read", fd_read)?
         .func_wrap(WASI, "fd_write", fd_write)?
         .func_wrap(WASI, "poll_oneoff", poll_oneoff)?
         .func_wrap(WASI, "proc_exit", |code: i32| -> Trapping<()> {
             Err(wasmi::Error::i32_exit(code))
         })?
-        .func_wrap(
-            WASI,
-            "random_get",
-            |mut module: Module, pointer: u32, length: u32| {
-                let (memory, state) = memory::of(&mut module)?;
-                state
-                    .random
-                    .fill(memory::read_mut(memory, pointer, length as usize)?);
-                Ok(SUCCESS)
-            },
-        )?
+        .func_wrap(WASI, "random_get", random_get)?
         .func_wrap(WASI, "sched_yield", || SUCCESS)?;
-    add_host_calls(linker)
-}
 
-/// Defines the function by which a WASI program calls its host.
-fn add_host_calls(linker: &mut Linker<State>) -> Trapping<()> {
     // Programs in Go import the first, programs in JavaScript the second.
     for name in ["host", "kubewarden:javy/host"] {
-        linker.func_wrap(
-            name,
-            "call",
-            |mut module: Module,
-             b: u32,
-             b_len: u32,
-             n: u32,
-             n_len: u32,
-             o: u32,
-             o_len: u32,
-             p: u32,
-             p_len: u32| {
-                let answer = call_host(
-                    &mut module,
-                    [(b, b_len), (n, n_len), (o, o_len), (p, p_len)],
-                )?;
-                let failed = u32::from(answer.is_err());
-                let answer = answer.unwrap_or_else(|error| error.to_string().into_bytes().into());
-                module.data_mut().allocate(answer.len())?;
-                module.data_mut().input.extend(&*answer);
-                Ok(failed)
-            },
-        )?;
+        add_host_call(linker, name, "call", |state, answer| {
+            let failed = u32::from(answer.is_err());
+            let answer = answer.unwrap_or_else(|error| error.to_string().into_bytes().into());
+            state.allocate(answer.len())?;
+            state.input.extend(&*answer);
+            Ok(failed)
+        })?;
     }
     Ok(())
+}
+
+fn args_sizes_get(mut module: Module, count: u32, size: u32) -> Trapping<u32> {
+    let (memory, state) = memory::of(&mut module)?;
+    let length = memory::length(arguments(state).len())?;
+    memory::write(memory, count, &2_u32.to_le_bytes())?;
+    memory::write(memory, size, &length.to_le_bytes())?;
+    Ok(SUCCESS)
+}
+
+fn args_get(mut module: Module, list: u32, text: u32) -> Trapping<u32> {
+    let (memory, state) = memory::of(&mut module)?;
+    let second = text.wrapping_add(memory::length(PROGRAM.len())?);
+    memory::write(memory, list, &[text, second].map(u32::to_le_bytes).concat())?;
+    memory::write(memory, text, arguments(state).as_bytes())?;
+    Ok(SUCCESS)
+}
+
+fn environ_sizes_get(mut module: Module, count: u32, size: u32) -> Trapping<u32> {
+    let (memory, _) = memory::of(&mut module)?;
+    memory::write(memory, count, &[0; 4])?;
+    memory::write(memory, size, &[0; 4])?;
+    Ok(SUCCESS)
+}
+
+fn clock_time_get(mut module: Module, _clock: u32, _precision: u64, time: u32) -> Trapping<u32> {
+    let (memory, _) = memory::of(&mut module)?;
+    let now = u64::try_from(now().as_nanos()).map_err(trap)?;
+    memory::write(memory, time, &now.to_le_bytes())?;
+    Ok(SUCCESS)
+}
+
+fn random_get(mut module: Module, pointer: u32, length: u32) -> Trapping<u32> {
+    let (memory, state) = memory::of(&mut module)?;
+    let bytes = memory::read_mut(memory, pointer, length as usize)?;
+    state.random.fill(bytes);
+    Ok(SUCCESS)
 }
 
 /// Returns the arguments, each with a zero byte at its end. Kubewarden names operations of WASI programs with dashes.

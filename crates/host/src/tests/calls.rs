@@ -26,11 +26,8 @@ fn host(grants: Grants) -> Host {
         json!({"apiVersion": "autoscaling/v1", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "h", "namespace": "a"},
             "spec": {"minReplicas": 2, "maxReplicas": 4, "targetCPUUtilizationPercentage": 70}}),
     ];
-    Host {
-        cluster: Arc::new(Cluster::new(objects.into_iter().map(Arc::new))),
-        grants,
-        is_authorized: None,
-    }
+    let cluster = Cluster::new(objects.into_iter().map(Arc::new));
+    Host::new(Arc::new(cluster), grants)
 }
 
 fn granted() -> Grants {
@@ -63,14 +60,10 @@ fn call(operation: &str, payload: &Value) -> Result<Value, String> {
     call_as(granted(), operation, payload)
 }
 
-fn list(av: &str, kind: &str, namespace: &str, more: &Value) -> Result<Value, String> {
+fn list((api_version, kind): (&str, &str), namespace: &str) -> Result<Value, String> {
     // The SDK writes every absent option as null.
-    let mut payload = json!({"api_version": av, "kind": kind, "namespace": namespace, "label_selector": null,
+    let payload = json!({"api_version": api_version, "kind": kind, "namespace": namespace, "label_selector": null,
         "field_selector": null, "field_masks": null});
-    payload
-        .as_object_mut()
-        .unwrap()
-        .extend(more.as_object().unwrap().clone());
     call("list_resources_by_namespace", &payload)
 }
 
@@ -80,77 +73,48 @@ fn get(av: &str, kind: &str, namespace: Option<&str>, name: &str) -> Result<Valu
 }
 
 fn names(list: &Value) -> Vec<&str> {
-    list["items"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|item| item["metadata"]["name"].as_str().unwrap())
+    let items = list["items"].as_array().unwrap().iter();
+    items
+        .flat_map(|it| it["metadata"]["name"].as_str())
         .collect()
 }
 
 #[test]
 fn checks_come_in_the_hosts_order_with_the_hosts_texts() {
-    let told = |host: &Host, binding: &str, namespace: &str, operation: &str, payload: &str| {
-        host.call(binding, namespace, operation, payload.as_bytes())
-            .unwrap_err()
-            .to_string()
-    };
     let (none, all) = (
         host(Grants::default()),
         host(Grants::cluster_wide(Kinds::new())),
     );
-    assert_eq!(
-        told(&none, "other", "nonsense", "x", "{"),
-        "unknown binding: other"
-    );
-    assert_eq!(
-        told(&none, "kubewarden", "nonsense", "x", "{"),
-        "Policy has not been granted access to the 'nonsense/x' host capability. The violation has been reported."
-    );
-    assert_eq!(
-        told(
-            &none,
-            "kubewarden",
-            "kubernetes",
-            "list_resources_by_namespace",
-            "{"
-        ),
-        "Policy has not been granted access to the 'kubernetes/list_resources_by_namespace' host capability. The violation has been \
-         reported."
-    );
-    assert_eq!(
-        told(&all, "kubewarden", "nonsense", "x", "{"),
-        "unknown namespace: nonsense"
-    );
-    for namespace in ["kubernetes", "oci", "net", "crypto"] {
-        assert_eq!(
-            told(&all, "kubewarden", namespace, "v9/x", "{"),
-            "unknown operation: v9/x"
+    let error = none.call("other", "nonsense", "x", b"{").unwrap_err();
+    assert_eq!(error.to_string(), "unknown binding: other");
+
+    let told = |host: &Host, path: &str, payload: &str| {
+        let (namespace, operation) = path.split_once('/').unwrap();
+        let answer = host.call("kubewarden", namespace, operation, payload.as_bytes());
+        answer.unwrap_err().to_string()
+    };
+    for path in ["nonsense/x", "kubernetes/list_resources_by_namespace"] {
+        let denied = format!(
+            "Policy has not been granted access to the '{path}' host capability. The violation has been reported."
         );
+        assert_eq!(told(&none, path, "{"), denied);
+    }
+    assert_eq!(told(&all, "nonsense/x", "{"), "unknown namespace: nonsense");
+    for path in ["kubernetes/v9/x", "oci/v9/x", "net/v9/x", "crypto/v9/x"] {
+        assert_eq!(told(&all, path, "{"), "unknown operation: v9/x");
     }
     assert_eq!(
-        told(&none, "kubewarden", "tracing", "shout", "{"),
+        told(&none, "tracing/shout", "{"),
         "unknown operation: shout"
     );
+    let payload = r#"{"api_version":"v1","kind":"Pod","name":"p"}"#;
     assert_eq!(
-        told(
-            &all,
-            "kubewarden",
-            "kubernetes",
-            "get_resource",
-            r#"{"api_version":"v1","kind":"Pod","name":"p"}"#
-        ),
+        told(&all, "kubernetes/get_resource", payload),
         "missing field `disable_cache` at line 1 column 44"
     );
     let payload = r#"{"api_version":"policy/v1","kind":"PodDisruptionBudget","namespace":"a"}"#;
     assert_eq!(
-        told(
-            &all,
-            "kubewarden",
-            "kubernetes",
-            "list_resources_by_namespace",
-            payload
-        ),
+        told(&all, "kubernetes/list_resources_by_namespace", payload),
         "Policy has not been granted access to Kubernetes policy/v1/PodDisruptionBudget resources. The violation has been reported."
     );
 }
@@ -173,7 +137,7 @@ fn every_look_up_needs_the_grant_for_its_kind() {
 
 #[test]
 fn lists_have_the_hosts_shape_and_cleaned_metadata() {
-    let list = list(BUDGET.0, BUDGET.1, "a", &json!({})).unwrap();
+    let list = list(BUDGET, "a").unwrap();
     let nothing = json!({"matchExpressions": [
         {"key": "pdb.kubernetes.io/deprecated-v1beta1-empty-selector-match", "operator": "Exists"}]});
     let wanted = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudgetList", "metadata": {}, "items": [
@@ -188,29 +152,20 @@ fn lists_have_the_hosts_shape_and_cleaned_metadata() {
 
 #[test]
 fn lists_of_all_namespaces_hold_all_and_absent_options_may_be_left_out() {
-    let all = call(
-        "list_resources_all",
-        &json!({"api_version": BUDGET.0, "kind": BUDGET.1}),
-    )
-    .unwrap();
+    let everywhere = |(api_version, kind)| {
+        let payload = json!({"api_version": api_version, "kind": kind});
+        call("list_resources_all", &payload).unwrap()
+    };
+    let all = everywhere(BUDGET);
     assert_eq!(names(&all), ["new", "old", "here"]);
     assert_eq!(all["items"][2]["metadata"]["namespace"], "default");
-    let nodes = call(
-        "list_resources_all",
-        &json!({"api_version": "v1", "kind": "Node"}),
-    )
-    .unwrap();
-    assert_eq!(
-        (&nodes["kind"], names(&nodes)),
-        (&json!("NodeList"), vec!["n1"])
-    );
+    let nodes = everywhere(("v1", "Node"));
+    assert_eq!(nodes["kind"], "NodeList");
+    assert_eq!(names(&nodes), ["n1"]);
     assert_eq!(nodes["items"][0]["metadata"].get("namespace"), None);
-    assert_eq!(
-        names(&list(BUDGET.0, BUDGET.1, "default", &json!({})).unwrap()),
-        ["here"]
-    );
+    assert_eq!(names(&list(BUDGET, "default").unwrap()), ["here"]);
     // A kind that is served, but has no objects, gives an empty list and no error.
-    let secrets = list("v1", "Secret", "a", &json!({})).unwrap();
+    let secrets = list(("v1", "Secret"), "a").unwrap();
     assert_eq!(
         secrets,
         json!({"apiVersion": "v1", "kind": "SecretList", "metadata": {}, "items": []})
@@ -219,18 +174,18 @@ fn lists_of_all_namespaces_hold_all_and_absent_options_may_be_left_out() {
 
 #[test]
 fn selectors_choose_and_masks_prune() {
-    let chosen = |more: &Value| list(BUDGET.0, BUDGET.1, "a", more).unwrap();
-    assert_eq!(
-        names(&chosen(&json!({"label_selector": "app in (x,y)"}))),
-        ["old"]
-    );
-    assert_eq!(names(&chosen(&json!({"label_selector": "!app"}))), ["new"]);
-    assert_eq!(
-        names(&chosen(&json!({"field_selector": "metadata.name=new"}))),
-        ["new"]
-    );
-    assert!(names(&chosen(&json!({"field_selector": "metadata.namespace!=a"}))).is_empty());
-    let pruned = chosen(&json!({"field_masks": ["spec.selector.matchLabels", "metadata.name"]}));
+    let list_with = |option: &str, value: Value| {
+        let payload =
+            json!({"api_version": BUDGET.0, "kind": BUDGET.1, "namespace": "a", option: value});
+        call("list_resources_by_namespace", &payload)
+    };
+    let chosen = |option, text: &str| names(&list_with(option, text.into()).unwrap()).join(" ");
+    assert_eq!(chosen("label_selector", "app in (x,y)"), "old");
+    assert_eq!(chosen("label_selector", "!app"), "new");
+    assert_eq!(chosen("field_selector", "metadata.name=new"), "new");
+    assert_eq!(chosen("field_selector", "metadata.namespace!=a"), "");
+    let masks = json!(["spec.selector.matchLabels", "metadata.name"]);
+    let pruned = list_with("field_masks", masks).unwrap();
     assert_eq!(
         pruned["items"][0]["spec"],
         json!({"selector": {"matchLabels": {"app.kubernetes.io/name": "x"}}})
@@ -241,25 +196,13 @@ fn selectors_choose_and_masks_prune() {
         json!({"note": "1"})
     );
     assert_eq!(pruned["items"][1]["spec"], json!({"selector": {}}));
-    assert_eq!(chosen(&json!({"field_masks": []})), chosen(&json!({})));
-    let told = list(
-        BUDGET.0,
-        BUDGET.1,
-        "a",
-        &json!({"label_selector": "a in b"}),
-    )
-    .unwrap_err();
+    assert_eq!(list_with("field_masks", json!([])), list(BUDGET, "a"));
+    let told = list_with("label_selector", json!("a in b")).unwrap_err();
     assert_eq!(
         told,
         "Callback evaluation failure: unable to parse requirement: \"a in b\""
     );
-    let told = list(
-        BUDGET.0,
-        BUDGET.1,
-        "a",
-        &json!({"field_selector": "spec.x=1"}),
-    )
-    .unwrap_err();
+    let told = list_with("field_selector", json!("spec.x=1")).unwrap_err();
     assert!(
         told.starts_with("Callback evaluation failure: field label not supported: spec.x"),
         "{told}"
@@ -313,7 +256,7 @@ fn what_is_not_there_is_told_in_the_hosts_words() {
         "Callback evaluation failure: Resource policy/v1/PodDisruptionBudget is namespaced, but no namespace was provided"
     );
     assert_eq!(
-        list("v1", "Node", "a", &json!({})).unwrap_err(),
+        list(("v1", "Node"), "a").unwrap_err(),
         "Callback evaluation failure: resource v1/Node is cluster wide. Cannot search for it inside of a namespace"
     );
     for (api_version, kind) in [
@@ -322,14 +265,14 @@ fn what_is_not_there_is_told_in_the_hosts_words() {
     ] {
         let text =
             format!("Callback evaluation failure: Cannot find resource {api_version}/{kind}");
-        assert_eq!(list(api_version, kind, "a", &json!({})).unwrap_err(), text);
+        assert_eq!(list((api_version, kind), "a").unwrap_err(), text);
         assert_eq!(get(api_version, kind, Some("a"), "x").unwrap_err(), text);
     }
 }
 
 #[test]
 fn custom_resources_keep_their_type_in_lists() {
-    let zoos = list("e.com/v1", "Zoo", "a", &json!({})).unwrap();
+    let zoos = list(("e.com/v1", "Zoo"), "a").unwrap();
     assert_eq!(zoos["kind"], "ZooList");
     assert_eq!(
         (&zoos["items"][0]["apiVersion"], &zoos["items"][0]["kind"]),
@@ -344,7 +287,7 @@ fn objects_are_shown_in_the_version_that_is_asked_for() {
         let found = get(&api_version, "HorizontalPodAutoscaler", Some("a"), "h").unwrap();
         assert_eq!(found["apiVersion"], *api_version);
         assert!(found["spec"].get(field).is_some(), "{found}");
-        let listed = list(&api_version, "HorizontalPodAutoscaler", "a", &json!({})).unwrap();
+        let listed = list((&api_version, "HorizontalPodAutoscaler"), "a").unwrap();
         assert!(listed["items"][0]["spec"].get(field).is_some(), "{listed}");
         assert_eq!(listed["items"][0]["spec"]["minReplicas"], 2);
     }

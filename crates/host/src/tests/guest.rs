@@ -40,7 +40,7 @@ fn metadata() -> Value {
 
 fn load(wasm: &[u8], settings: &Value) -> Result<Guest, Error> {
     let settings: Map<String, Value> = settings.as_object().expect("an object").clone();
-    Guest::new(&Engine::new(Limits::default()), wasm, settings)
+    Guest::load(&Engine::new(Limits::default()), wasm)?.with_settings(settings)
 }
 
 fn refusal(wasm: &[u8]) -> String {

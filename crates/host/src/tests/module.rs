@@ -61,11 +61,10 @@ const SHORT: Limits = Limits {
 fn call_with(limits: Limits, wasm: &[u8], grants: &Grants) -> Result<Vec<u8>, Error> {
     let services = ["a", "b"]
         .map(|name| json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}}));
-    let host = Host {
-        cluster: Arc::new(Cluster::new(services.map(Arc::new))),
-        grants: grants.clone(),
-        is_authorized: None,
-    };
+    let host = Host::new(
+        Arc::new(Cluster::new(services.map(Arc::new))),
+        grants.clone(),
+    );
     let engine = Engine::new(limits);
     let sound = Module::new(&Engine::new(Limits::default()), &module("", ECHO))?;
     let call = |module: &Module, payload: &[u8]| module.call("validate", payload, host.clone());
@@ -82,11 +81,7 @@ fn call_with(limits: Limits, wasm: &[u8], grants: &Grants) -> Result<Vec<u8>, Er
 
 /// Returns a host without objects, which grants nothing.
 fn nothing() -> Host {
-    Host {
-        cluster: Arc::new(Cluster::new([])),
-        grants: Grants::default(),
-        is_authorized: None,
-    }
+    Host::new(Arc::new(Cluster::new([])), Grants::default())
 }
 
 fn call(wasm: &[u8]) -> Result<Vec<u8>, Error> {
@@ -197,9 +192,13 @@ fn an_endless_loop_is_interrupted_wherever_it_runs() {
 #[test]
 fn memory_is_limited_however_it_is_used() {
     let grow = |pages: u32| format!("(drop (memory.grow (i32.const {pages})))");
+    let limits = Limits {
+        time: Duration::from_secs(5),
+        ..SHORT
+    };
     assert_eq!(
         call_with(
-            SHORT,
+            limits,
             &module("", &format!("{} {ECHO}", grow(63))),
             &Grants::default()
         )
@@ -219,10 +218,6 @@ fn memory_is_limited_however_it_is_used() {
         module("", &format!("{write} (i32.const 1)")),
     ];
     for wasm in modules {
-        let limits = Limits {
-            time: Duration::from_secs(5),
-            ..SHORT
-        };
         let error = call_with(limits, &wasm, &Grants::default()).unwrap_err();
         assert_eq!(
             error.to_string(),
