@@ -1,4 +1,4 @@
-# The permissions for look-ups. Written by cargo xtask generate.
+# The permissions for lookups. Written by cargo xtask generate.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

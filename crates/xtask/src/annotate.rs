@@ -1,11 +1,12 @@
 //! `annotate`: writes the metadata of policies into their modules.
 
-use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use fs_err as fs;
 
+use crate::files;
 use crate::metadata::requests;
 use crate::package::{Package, Workspace};
 use crate::workspace::{self, GUEST};
@@ -56,60 +57,37 @@ fn write(workspace: &Workspace, policy: &Package, out: &Path) -> Result<()> {
     } else {
         "  (unchanged)"
     };
-    println!(
-        "{:<24}{size:>6} KiB  {}{note}",
-        policy.name,
-        shown(&file, workspace)
-    );
+    let file = workspace.shown(&file);
+    println!("{:<24}{size:>6} KiB  {file}{note}", policy.name);
     Ok(())
 }
 
 /// Returns the module that Cargo has built, with its metadata.
 pub(crate) fn annotated(workspace: &Workspace, policy: &Package) -> Result<Vec<u8>> {
-    let built = workspace
-        .target
-        .join(GUEST)
-        .join("guest")
-        .join(policy.module_file());
+    let folder = workspace.target.join(GUEST).join("guest");
+    let built = folder.join(policy.module_file());
+    let (shown, name) = (workspace.shown(&built), &policy.name);
     let wasm = match fs::read(&built) {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            bail!(
-                "{} is not built yet: cargo xtask modules {}",
-                shown(&built, workspace),
-                policy.name
-            )
+            bail!("{shown} is not built yet: cargo xtask modules {name}")
         }
-        read => read.with_context(|| format!("cannot read {}", shown(&built, workspace)))?,
+        read => read?,
     };
-    let readme = policy.folder.join("README.md");
-    let readme = fs::read_to_string(&readme)
-        .with_context(|| format!("cannot read {}", shown(&readme, workspace)))?;
+    let readme = fs::read_to_string(policy.folder.join("README.md"))?;
     let metadata = requests::metadata(policy, &policy.annotations(&readme)?)?;
-    crate::metadata::annotate(&wasm, &metadata)
-        .with_context(|| format!("in {}", shown(&built, workspace)))
+    crate::metadata::annotate(&wasm, &metadata).with_context(|| format!("in {shown}"))
 }
 
 /// Removes the modules of policies that no longer exist. Programs that run all modules of the folder would still run
 /// them.
 fn remove_strangers(folder: &Path, workspace: &Workspace) -> Result<()> {
-    for entry in fs::read_dir(folder).into_iter().flatten() {
-        let path = entry
-            .with_context(|| format!("cannot list {}", shown(folder, workspace)))?
-            .path();
-        let is_module = path
-            .extension()
-            .is_some_and(|extension| extension == "wasm");
-        let is_ours = workspace
-            .policies
-            .iter()
-            .any(|policy| path.file_stem().is_some_and(|stem| *stem == *policy.name));
-        if is_module && !is_ours {
-            fs::remove_file(&path)
-                .with_context(|| format!("cannot remove {}", shown(&path, workspace)))?;
-            println!(
-                "removed {}: there is no such policy",
-                shown(&path, workspace)
-            );
+    for path in files::entries(folder)? {
+        if let Some(name) = files::name_of(&path).strip_suffix(".wasm")
+            && workspace.policy(name).is_none()
+        {
+            fs::remove_file(&path)?;
+            let shown = workspace.shown(&path);
+            println!("removed {shown}: there is no such policy");
         }
     }
     Ok(())
@@ -121,16 +99,10 @@ fn write_if_changed(file: &Path, content: &[u8]) -> Result<bool> {
     if fs::read(file).is_ok_and(|present| present == content) {
         return Ok(false);
     }
-    let write = || {
-        if let Some(folder) = file.parent() {
-            fs::create_dir_all(folder)?;
-        }
-        // Writes a second file first. After an interruption, half a module would look newer than its sources.
-        let unfinished = file.with_extension("unfinished");
-        fs::write(&unfinished, content)?;
-        fs::rename(&unfinished, file)
-    };
-    write().with_context(|| format!("cannot write {}", file.display()))?;
+    // Writes a second file first. After an interruption, half a module would look newer than its sources.
+    let unfinished = file.with_extension("unfinished");
+    files::write(&unfinished, content)?;
+    fs::rename(&unfinished, file)?;
     Ok(true)
 }
 
@@ -138,12 +110,4 @@ fn write_if_changed(file: &Path, content: &[u8]) -> Result<bool> {
 fn kib(bytes: usize) -> String {
     let tenths = bytes.saturating_mul(10).div_ceil(1024);
     format!("{}.{}", tenths / 10, tenths % 10)
-}
-
-/// Returns a path relative to the root of the workspace.
-fn shown(path: &Path, workspace: &Workspace) -> String {
-    path.strip_prefix(&workspace.root)
-        .unwrap_or(path)
-        .display()
-        .to_string()
 }

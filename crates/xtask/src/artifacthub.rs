@@ -12,22 +12,19 @@
 //! Where kwctl writes fixed values, these packages have the values of this project.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::ErrorKind;
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
+use fs_err as fs;
 use serde::Serialize;
 use serde_json::{Value, json};
-use sha2::{Digest, Sha256};
 
 use crate::changelog::{self, Change, Section};
-use crate::derived::{Derived, put};
+use crate::derived::{Derived, put, whole};
 use crate::metadata::{Metadata, requests};
 use crate::package::{Package, Workspace};
-use crate::process;
-use crate::{deploy, readme, settings, usage, workspace, yaml};
+use crate::{deploy, dist, files, process, readme, settings, usage, workspace, yaml};
 
 /// The folder of the packages.
 const FOLDER: &str = "artifacthub";
@@ -66,21 +63,12 @@ pub(crate) fn run(args: &Args) -> Result<()> {
 fn lint(root: &Path, require: bool) -> Result<()> {
     let Some(ah) = process::find("AH", "ah")? else {
         let absent = "ah, the linter of Artifact Hub, not found; set AH, or put it on PATH";
-        if require {
-            bail!("{absent}");
-        }
-        println!("DID NOT RUN with {absent}");
-        return Ok(());
+        return process::did_not_run(absent, require);
     };
-    let status = Command::new(&ah)
-        .args(["lint", "--kind", "kubewarden", "--path", FOLDER])
-        .current_dir(root)
-        .status()
-        .with_context(|| format!("cannot start {}", ah.display()))?;
-    if !status.success() {
-        bail!("{} lint refuses what is in {FOLDER}/", ah.display());
-    }
-    Ok(())
+    let mut command = Command::new(&ah);
+    command.args(["lint", "--kind", "kubewarden", "--path", FOLDER]);
+    let failure = format!("{} lint refuses what is in {FOLDER}/", ah.display());
+    process::run(command.current_dir(root), &failure)
 }
 
 /// Returns the files of all packages. The files of policies that no longer exist are marked for removal.
@@ -90,8 +78,7 @@ pub(crate) fn derived(workspace: &Workspace) -> Result<Vec<Derived>> {
     if workspace.policies.is_empty() {
         return Ok(files);
     }
-    let changelog = fs::read_to_string(workspace.root.join("CHANGELOG.md"))
-        .context("cannot read CHANGELOG.md")?;
+    let changelog = fs::read_to_string(workspace.root.join("CHANGELOG.md"))?;
     for policy in &workspace.policies {
         let section = changelog::section(&changelog, &policy.version)?;
         let readme = readme::updated(policy)?.text;
@@ -101,46 +88,18 @@ pub(crate) fn derived(workspace: &Workspace) -> Result<Vec<Derived>> {
         let package = package(policy, &metadata, &page, &section)
             .with_context(|| format!("no package can be made of policies/{}", policy.name))?;
         let folder = home.join(&policy.name);
-        files.push(Derived {
-            file: folder.join(PACKAGE),
-            wanted: Some(package),
-        });
-        files.push(Derived {
-            file: folder.join(README),
-            wanted: Some(page),
-        });
+        files.extend([
+            whole(&folder, PACKAGE, package),
+            whole(&folder, README, page),
+        ]);
     }
-    for folder in folders(&home)? {
-        if !workspace
-            .policies
-            .iter()
-            .any(|policy| policy.name == folder)
-        {
-            let gone = |file| Derived {
-                file: home.join(&folder).join(file),
-                wanted: None,
-            };
-            files.extend([PACKAGE, README].map(gone));
+    for folder in files::entries(&home)? {
+        if folder.is_dir() && workspace.policy(&files::name_of(&folder)).is_none() {
+            let gone = [PACKAGE, README].map(|file| folder.join(file));
+            files.extend(gone.map(|file| Derived { file, wanted: None }));
         }
     }
     Ok(files)
-}
-
-/// Returns the names of the folders in a folder, which may not exist.
-fn folders(of: &Path) -> Result<Vec<String>> {
-    let entries = match fs::read_dir(of) {
-        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
-        read => read.with_context(|| format!("cannot list {FOLDER}"))?,
-    };
-    let mut names = Vec::new();
-    for entry in entries {
-        let entry = entry.with_context(|| format!("cannot list {FOLDER}"))?;
-        if entry.path().is_dir() {
-            names.push(entry.file_name().to_string_lossy().into_owned());
-        }
-    }
-    names.sort();
-    Ok(names)
 }
 
 /// The fields of a package, in the order in which they are written.
@@ -172,30 +131,20 @@ struct Fields<'a> {
 
 /// Returns the `artifacthub-pkg.yml` of a policy. `page` is the README beside it.
 fn package(policy: &Package, metadata: &Metadata, page: &str, section: &Section) -> Result<String> {
-    let annotation = |key: &str| -> Result<&str> {
-        let value = metadata
-            .annotations
-            .as_ref()
-            .and_then(|annotations| annotations.get(key));
-        value
-            .map(String::as_str)
-            .with_context(|| format!("metadata.yml: {key} is missing"))
+    let annotation = |key: &str| {
+        let value = metadata.annotation(key);
+        value.with_context(|| format!("metadata.yml: {key} is missing"))
     };
     let about = |key: &str| annotation(&format!("io.kubewarden.policy.{key}"));
-    let (image, source) = (
-        format!("{}:v{}", about("ociUrl")?, policy.version),
-        about("source")?,
-    );
+    let image = format!("{}:v{}", about("ociUrl")?, policy.version);
+    let (source, resources) = (about("source")?, annotation("io.artifacthub.resources")?);
     let (author, address) = about("author")?
         .strip_suffix('>')
         .and_then(|author| author.split_once(" <"))
         .context("the author must be `NAME <ADDRESS>`")?;
     let own = format!("`{}`", policy.name);
-    let changes: Vec<&Change> = section
-        .changes
-        .iter()
-        .filter(|change| change.description.contains(&own))
-        .collect();
+    let mut changes = Vec::from_iter(&section.changes);
+    changes.retain(|change| change.description.contains(&own));
     let fields = Fields {
         version: &policy.version,
         name: &policy.name,
@@ -203,7 +152,7 @@ fn package(policy: &Package, metadata: &Metadata, page: &str, section: &Section)
         created_at: format!("{}T00:00:00Z", section.date),
         description: about("description")?,
         logo_path: LOGO,
-        category: category(about("category")?, annotation("io.artifacthub.resources")?),
+        category: category(about("category")?, resources),
         license: about("license")?,
         home_url: about("url")?,
         containers_images: json!([{ "name": "policy", "image": image }]),
@@ -218,25 +167,15 @@ fn package(policy: &Package, metadata: &Metadata, page: &str, section: &Section)
         maintainers: json!([{ "name": author, "email": address }]),
         provider: json!({ "name": PROVIDER }),
         recommendations: json!([{ "url": RECOMMENDED }]),
-        annotations: annotations(
-            metadata,
-            &settings::questions(&policy.name)?,
-            annotation("io.artifacthub.resources")?,
-        )?,
+        annotations: annotations(metadata, &settings::questions(&policy.name)?, resources)?,
     };
     let fields = yaml::write(&fields)?;
 
     // The hub reads a version that it knows again only if the digest differs.
-    let digest = Sha256::new()
-        .chain_update(&fields)
-        .chain_update(page)
-        .finalize();
-    let digest: Vec<String> = digest.iter().map(|byte| format!("{byte:02x}")).collect();
+    let (name, digest) = (&policy.name, dist::sha256([&fields, page].concat()));
     Ok(format!(
-        "# The Artifact Hub package of policies/{}. Written by `cargo xtask generate`, from the files of that folder and \
-         CHANGELOG.md.\n{fields}digest: sha256:{}\n",
-        policy.name,
-        digest.concat()
+        "# The Artifact Hub package of policies/{name}. Written by `cargo xtask generate`, from the files of that directory and \
+         CHANGELOG.md.\n{fields}digest: sha256:{digest}\n"
     ))
 }
 
@@ -289,17 +228,11 @@ fn annotations(
         ("kubewarden/rules", yaml::write(&metadata.rules)?),
     ]);
     if !metadata.context_aware_resources.is_empty() {
-        annotations.insert(
-            "kubewarden/contextAwareResources",
-            yaml::write(&metadata.context_aware_resources)?,
-        );
+        let kinds = yaml::write(&metadata.context_aware_resources)?;
+        annotations.insert("kubewarden/contextAwareResources", kinds);
     }
-    if let Some(hidden) = metadata
-        .annotations
-        .as_ref()
-        .and_then(|all| all.get("io.kubewarden.hidden-ui"))
-    {
-        annotations.insert("kubewarden/hidden-ui", hidden.clone());
+    if let Some(hidden) = metadata.annotation("io.kubewarden.hidden-ui") {
+        annotations.insert("kubewarden/hidden-ui", hidden.to_owned());
     }
     Ok(annotations)
 }

@@ -1,13 +1,12 @@
 //! `bench-data`: writes manifests for measurements. The same arguments always give the same manifests.
 
-use std::fmt::Write as _;
-use std::fs;
-use std::io::ErrorKind;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, ensure};
 use serde_json::{Value, json};
+
+use crate::files;
 
 /// The number of files for all bundles.
 const FILES: usize = 100;
@@ -18,8 +17,8 @@ pub(crate) struct Args {
     /// The number of bundles
     #[arg(long, value_name = "N")]
     bundles: NonZeroUsize,
-    /// The folder to write to; it must be empty, or not exist
-    #[arg(long, value_name = "FOLDER")]
+    /// The directory to write to; it must be empty, or not exist
+    #[arg(long, value_name = "DIR")]
     out: PathBuf,
     /// The number of bundles in each namespace
     #[arg(long, value_name = "N", default_value = "10")]
@@ -31,17 +30,8 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: &Args) -> Result<()> {
-    match fs::read_dir(&args.out) {
-        Ok(mut entries) => {
-            if entries.next().is_some() {
-                bail!("{} is not empty", args.out.display());
-            }
-        }
-        Err(error) if error.kind() == ErrorKind::NotFound => {}
-        Err(error) => {
-            return Err(error).with_context(|| format!("cannot list {}", args.out.display()));
-        }
-    }
+    let out = args.out.display();
+    ensure!(files::entries(&args.out)?.is_empty(), "{out} is not empty");
     let bundles = Bundles {
         count: args.bundles.get(),
         per_namespace: args.per_namespace.get(),
@@ -49,9 +39,8 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     };
     let (files, bytes) = bundles.write(&args.out)?;
     println!(
-        "{} bundles in {files} files, {bytes} bytes, in {}",
-        args.bundles,
-        args.out.display()
+        "{} bundles in {files} files, {bytes} bytes, in {out}",
+        args.bundles
     );
     Ok(())
 }
@@ -76,15 +65,13 @@ enum Flaw {
 impl Bundles {
     /// Writes the files into `folder`. Returns the number of files, and the number of their bytes.
     pub(crate) fn write(self, folder: &Path) -> Result<(usize, usize)> {
-        fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
         let per_file = self.count.div_ceil(FILES);
         let (mut files, mut bytes) = (0, 0);
         for first in (0..self.count).step_by(per_file) {
             let text: String = (first..self.count.min(first + per_file))
                 .map(|number| self.bundle(number))
                 .collect();
-            let file = folder.join(format!("bundles-{files:03}.yaml"));
-            fs::write(&file, &text).with_context(|| format!("cannot write {}", file.display()))?;
+            files::write(&folder.join(format!("bundles-{files:03}.yaml")), &text)?;
             files += 1;
             bytes += text.len();
         }
@@ -109,32 +96,17 @@ impl Bundles {
         let flaw = self.flaw(number);
         let name = format!("zk-{number}");
         let namespace = format!("team-{}", number / self.per_namespace);
-        let replicas = if flaw == Some(Flaw::EvenMembers) {
-            4
-        } else {
-            3
+        let (replicas, budget, selected) = match flaw {
+            Some(Flaw::EvenMembers) => ("4", BUDGET, &*name),
+            Some(Flaw::NoBudget) => ("3", "", &*name),
+            Some(Flaw::AffinitySelectsNothing) => ("3", BUDGET, "zookeeper"),
+            None => ("3", BUDGET, &*name),
         };
-        let selected = if flaw == Some(Flaw::AffinitySelectsNothing) {
-            "zookeeper"
-        } else {
-            &name
-        };
-        let mut text = String::with_capacity(2700);
-        let mut add = |template: &str| {
-            let filled = template
-                .replace("{name}", &name)
-                .replace("{namespace}", &namespace)
-                .replace("{replicas}", &replicas.to_string())
-                .replace("{selected}", selected);
-            // Writing to a String cannot fail.
-            let _ = write!(text, "{filled}");
-        };
-        add(SERVICE);
-        if flaw != Some(Flaw::NoBudget) {
-            add(BUDGET);
-        }
-        add(SET);
-        text
+        format!("{SERVICE}{budget}{SET}")
+            .replace("{name}", &name)
+            .replace("{namespace}", &namespace)
+            .replace("{replicas}", replicas)
+            .replace("{selected}", selected)
     }
 }
 

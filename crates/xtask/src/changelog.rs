@@ -7,6 +7,8 @@ use anyhow::{Context, Result, bail};
 use jiff::civil::Date;
 use serde::Serialize;
 
+use crate::new::capitalised;
+
 /// The kinds of changes that Artifact Hub knows, as they begin an entry.
 const KINDS: [&str; 6] = [
     "Added",
@@ -64,11 +66,7 @@ pub(crate) fn section(text: &str, version: &str) -> Result<Section> {
         .strip_prefix(NOT_RELEASED)
         .map_or((told, true), |date| (date, false));
     // The parser also accepts other forms.
-    if date
-        .parse::<Date>()
-        .ok()
-        .is_none_or(|day| day.to_string() != date)
-    {
+    if !date.parse::<Date>().is_ok_and(|it| it.to_string() == date) {
         bail!("CHANGELOG.md: `## {version} {head}` must be {form}");
     }
     Ok(Section {
@@ -83,10 +81,10 @@ fn changes(body: &str) -> Vec<Change> {
     for line in body.lines() {
         if let Some(first) = line.strip_prefix("- ") {
             entries.push(first.trim().to_owned());
-        } else if let (Some(entry), true) = (
-            entries.last_mut(),
-            line.starts_with("  ") && !line.trim().is_empty(),
-        ) {
+        } else if let Some(entry) = entries.last_mut()
+            && line.starts_with("  ")
+            && !line.trim().is_empty()
+        {
             entry.push(' ');
             entry.push_str(line.trim());
         }
@@ -95,21 +93,13 @@ fn changes(body: &str) -> Vec<Change> {
 }
 
 fn change(entry: &str) -> Change {
-    let kind = |first: &&str| KINDS.contains(first);
-    match entry.split_once(": ").filter(|(first, _)| kind(first)) {
-        Some((kind, text)) => {
-            let mut letters = text.chars();
-            let first = letters.next().into_iter().flat_map(char::to_uppercase);
-            Change {
-                kind: Some(kind.to_lowercase()),
-                description: first.chain(letters).collect(),
-            }
+    let (kind, description) = match entry.split_once(": ") {
+        Some((kind, text)) if KINDS.contains(&kind) => {
+            (Some(kind.to_lowercase()), capitalised(text))
         }
-        None => Change {
-            kind: None,
-            description: entry.to_owned(),
-        },
-    }
+        _ => (None, entry.to_owned()),
+    };
+    Change { kind, description }
 }
 
 #[cfg(test)]

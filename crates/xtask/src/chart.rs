@@ -20,16 +20,17 @@
 //! If you name a cluster with Kubewarden's custom resources, the chart is also installed, upgraded and removed there.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use corpus::Expect;
+use fs_err as fs;
 use serde_json::{Map, Value, json};
 
 use crate::deploy::CHART;
+use crate::files::{self, entries, name_of, utf8};
 use crate::package::Workspace;
 use crate::{process, settings, workspace};
 
@@ -60,25 +61,15 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args) -> Result<()> {
     let Some(helm) = process::find("HELM", "helm")? else {
-        let absent = "helm not found; set HELM, or put it on PATH";
-        if args.require {
-            bail!("{absent}");
-        }
-        println!("DID NOT RUN: {absent}");
-        return Ok(());
+        return process::did_not_run("helm not found; set HELM, or put it on PATH", args.require);
     };
     let workspace = workspace::find()?;
-    let folder = workspace.target.join("chart");
-    if folder.exists() {
-        fs::remove_dir_all(&folder)
-            .with_context(|| format!("cannot empty {}", folder.display()))?;
-    }
-    fs::create_dir_all(&folder).with_context(|| format!("cannot make {}", folder.display()))?;
     let bench = Bench {
         helm,
         chart: workspace.root.join(CHART),
-        folder,
+        folder: workspace.target.join("chart"),
     };
+    files::empty(&bench.folder)?;
 
     let mut failures = Vec::new();
     bench.rendered(&workspace, &mut failures)?;
@@ -87,10 +78,7 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     bench.released(&workspace, &mut failures)?;
     bench.example(&workspace, &mut failures)?;
     match &args.kubeconfig {
-        Some(cluster) => bench.installed(
-            &fs::canonicalize(cluster).context("--kubeconfig")?,
-            &mut failures,
-        )?,
+        Some(cluster) => bench.installed(&fs::canonicalize(cluster)?, &mut failures)?,
         None => println!("  not installed anywhere: no --kubeconfig"),
     }
     if !failures.is_empty() {
@@ -99,8 +87,8 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     Ok(())
 }
 
-/// Objects by kind and name.
-type Objects = BTreeMap<(String, String), Value>;
+/// Objects by kind and name, such as `ClusterRole quorate-look-ups`.
+type Objects = BTreeMap<String, Value>;
 
 struct Bench {
     helm: PathBuf,
@@ -125,32 +113,35 @@ impl Bench {
         process::output(command, &self.folder, LIMIT)
     }
 
-    fn chart(&self) -> Result<&str> {
-        self.chart
-            .to_str()
-            .with_context(|| format!("{} is not UTF-8", self.chart.display()))
+    /// Renders the chart into the namespace of the release.
+    fn template(&self, values: Option<&Path>) -> Result<process::Output> {
+        let chart = utf8(&self.chart)?;
+        self.helm(
+            &["template", RELEASE, chart, "--namespace", NAMESPACE],
+            values,
+        )
+    }
+
+    /// Returns the values files in `ci`, each with its name.
+    fn values(&self) -> Result<Vec<(String, Option<PathBuf>)>> {
+        let named = |file: PathBuf| {
+            let name = name_of(&file).strip_suffix("-values.yaml")?.to_owned();
+            Some((name, Some(file)))
+        };
+        let files = entries(&self.chart.join("ci"))?.into_iter();
+        Ok(files.filter_map(named).collect())
     }
 
     /// Lints and renders the chart without values and with each file of values. Compares the objects with the expected
     /// ones.
     fn rendered(&self, workspace: &Workspace, failures: &mut Vec<String>) -> Result<()> {
-        let ci = self.chart.join("ci");
-        let mut tried = vec![("default".to_owned(), None)];
-        for file in files(&ci)? {
-            if let Some(name) = name_of(&file).strip_suffix("-values.yaml") {
-                tried.push((name.to_owned(), Some(file)));
-            }
-        }
+        let tried = [vec![("default".to_owned(), None)], self.values()?].concat();
         for (name, values) in &tried {
-            let linted = self.helm(&["lint", "--strict", self.chart()?], values.as_deref())?;
+            let linted = self.helm(&["lint", "--strict", utf8(&self.chart)?], values.as_deref())?;
             if !linted.success {
-                failures.push(format!(
-                    "{name}: helm lint:\n{}{}",
-                    linted.stdout, linted.stderr
-                ));
+                failures.push(format!("{name}: helm lint:\n{linted}"));
             }
-            let args = ["template", RELEASE, self.chart()?, "--namespace", NAMESPACE];
-            let rendered = self.helm(&args, values.as_deref())?;
+            let rendered = self.template(values.as_deref())?;
             if !rendered.success {
                 failures.push(format!("{name}: helm template:\n{}", rendered.stderr));
                 continue;
@@ -163,15 +154,12 @@ impl Bench {
                 "strict" => differences(&objects, &manifests(workspace, "manifests-strict")?),
                 _ => self.unlike(name, &objects)?,
             });
-            println!(
-                "  {name:<20} {} objects, {} wrong",
-                objects.len(),
-                wrong.len()
-            );
+            let (count, errors) = (objects.len(), wrong.len());
+            println!("  {name:<20} {count} objects, {errors} wrong");
             failures.extend(wrong.into_iter().map(|wrong| format!("{name}: {wrong}")));
         }
         if tried.len() < 2 {
-            failures.push(format!("{} has no values", ci.display()));
+            failures.push(format!("{CHART}/ci has no values"));
         }
         Ok(())
     }
@@ -179,30 +167,21 @@ impl Bench {
     /// Renders the chart with the values that users wrote for earlier releases.
     fn released(&self, workspace: &Workspace, failures: &mut Vec<String>) -> Result<()> {
         let folder = workspace.root.join("test-data/released");
-        let entries =
-            fs::read_dir(&folder).with_context(|| format!("cannot list {}", folder.display()))?;
         let mut count = 0;
-        for entry in entries {
-            let values = entry?.path().join("chart-values.yaml");
+        for release in entries(&folder)? {
+            let values = release.join("chart-values.yaml");
             if !values.is_file() {
                 continue;
             }
             count += 1;
-            let rendered = self.helm(
-                &["template", RELEASE, self.chart()?, "--namespace", NAMESPACE],
-                Some(&values),
-            )?;
+            let (rendered, name) = (self.template(Some(&values))?, utf8(&values)?);
             if !rendered.success {
-                failures.push(format!(
-                    "{}: helm template:\n{}",
-                    values.display(),
-                    rendered.stderr
-                ));
-            } else if objects(&name_of(&values), &rendered.stdout)?.is_empty() {
-                failures.push(format!("{}: renders no object", values.display()));
+                failures.push(format!("{name}: helm template:\n{}", rendered.stderr));
+            } else if objects(name, &rendered.stdout)?.is_empty() {
+                failures.push(format!("{name}: renders no object"));
             }
         }
-        println!("  {:<20} {count} files of values", "released");
+        println!("  {:<20} {count} values files", "released");
         if count == 0 {
             failures.push(format!("{} has no values", folder.display()));
         }
@@ -212,24 +191,15 @@ impl Bench {
     /// Renders the example of docs/charts.md, and compares it with the file that the page and its test use.
     fn example(&self, workspace: &Workspace, failures: &mut Vec<String>) -> Result<()> {
         let chart = workspace.root.join("test-data/chart");
-        let path = chart
-            .to_str()
-            .with_context(|| format!("{} is not UTF-8", chart.display()))?;
+        let path = utf8(&chart)?;
         let rendered = self.helm(&["template", "search", path], None)?;
-        let file = chart.join("rendered.yaml");
-        let written =
-            fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
+        let written = fs::read_to_string(chart.join("rendered.yaml"))?;
         if !rendered.success || rendered.stdout != written {
-            failures.push(format!(
-                "helm template search {path} > {}: not as written\n{}",
-                file.display(),
-                rendered.stderr
-            ));
+            let command = format!("helm template search {path} > {path}/rendered.yaml");
+            failures.push(format!("{command}: not as written\n{}", rendered.stderr));
         }
-        if self
-            .helm(&["template", "search", path, "--set", "replicas=4"], None)?
-            .success
-        {
+        let even = self.helm(&["template", "search", path, "--set", "replicas=4"], None)?;
+        if even.success {
             failures.push(format!(
                 "{path} takes replicas: 4, and docs/charts.md says that it refuses them"
             ));
@@ -241,21 +211,13 @@ impl Bench {
     /// Returns the differences between the rendered objects and the expected ones of `name`.
     fn unlike(&self, name: &str, objects: &Objects) -> Result<Vec<String>> {
         let file = self.chart.join(format!("ci/{name}-objects.yaml"));
-        let text =
-            fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let mut wrong = Vec::new();
-        for (key, wanted) in self::objects(&name_of(&file), &text)? {
-            match objects.get(&key) {
-                None if wanted.get("absent").is_some() => {}
-                Some(_) if wanted.get("absent").is_some() => {
-                    wrong.push(format!("there is {} {}", key.0, key.1));
-                }
-                None => wrong.push(format!("there is no {} {}", key.0, key.1)),
-                Some(found) => wrong.extend(
-                    missing(&wanted, found, "")
-                        .into_iter()
-                        .map(|wrong| format!("{} {}: {wrong}", key.0, key.1)),
-                ),
+        for (key, wanted) in self::objects(&name_of(&file), &fs::read_to_string(&file)?)? {
+            match (objects.get(&key), wanted.get("absent")) {
+                (None, Some(_)) => {}
+                (Some(_), Some(_)) => wrong.push(format!("there is {key}")),
+                (None, None) => wrong.push(format!("there is no {key}")),
+                (Some(found), None) => wrong.extend(missing(&wanted, found, &format!("{key}: "))),
             }
         }
         Ok(wrong)
@@ -263,27 +225,24 @@ impl Bench {
 
     /// Checks that Helm refuses the values in `refused`, for the right reason.
     fn refused(&self, failures: &mut Vec<String>) -> Result<()> {
-        let files = files(&self.chart.join("ci/refused"))?;
+        let files = entries(&self.chart.join("ci/refused"))?;
         for file in &files {
             let name = name_of(file);
             let text = fs::read_to_string(file)?;
             let reason = text.lines().next().and_then(|line| line.strip_prefix("# "));
             let reason =
                 reason.with_context(|| format!("{name} must say first what Helm says of it"))?;
-            let refused = self.helm(&["template", RELEASE, self.chart()?], Some(file))?;
+            let refused = self.template(Some(file))?;
             if refused.success {
                 failures.push(format!("{name}: was accepted"));
             } else if !refused.stderr.contains(reason) {
-                failures.push(format!(
-                    "{name}: not refused for `{reason}`:\n{}",
-                    refused.stderr
-                ));
+                failures.push(format!("{name}: not refused for `{reason}`:\n{refused}"));
             }
             if name.starts_with("setting-") && policies_accept(&name, &text)? {
                 failures.push(format!("{name}: the policy accepts these settings"));
             }
         }
-        println!("  {:<20} {} files of values", "refused", files.len());
+        println!("  {:<20} {} values files", "refused", files.len());
         if files.is_empty() {
             failures.push("there are no values to be refused".to_owned());
         }
@@ -306,10 +265,8 @@ impl Bench {
                     continue;
                 }
                 settings.remove("mutate");
-                members.insert(
-                    format!("case{}", members.len()),
-                    json!({ "policy": policy.name, "settings": settings }),
-                );
+                let member = json!({ "policy": policy.name, "settings": settings });
+                members.insert(format!("case{}", members.len()), member);
             }
             count += members.len();
             if !members.is_empty() {
@@ -320,13 +277,10 @@ impl Bench {
         }
         let values = self.folder.join("settings.json");
         fs::write(&values, json!({ "groups": groups }).to_string())?;
-        let taken = self.helm(&["template", RELEASE, self.chart()?], Some(&values))?;
+        let taken = self.template(Some(&values))?;
         println!("  {:<20} {count} cases", "settings");
         if !taken.success {
-            failures.push(format!(
-                "the settings of a case are refused:\n{}",
-                taken.stderr
-            ));
+            failures.push(format!("the settings of a case are refused:\n{taken}"));
         }
         if count == 0 {
             failures.push("no case has settings".to_owned());
@@ -336,82 +290,33 @@ impl Bench {
 
     /// Installs the chart with each file of values. Then installs it without values, upgrades it and removes it.
     fn installed(&self, kubeconfig: &Path, failures: &mut Vec<String>) -> Result<()> {
-        let cluster = kubeconfig
-            .to_str()
-            .with_context(|| format!("{} is not UTF-8", kubeconfig.display()))?;
-        let there = ["--kubeconfig", cluster, "--namespace", NAMESPACE];
+        let there = ["--kubeconfig", utf8(kubeconfig)?, "--namespace", NAMESPACE];
         let mut call = |what: &str, args: &[&str], values: Option<&Path>| -> Result<()> {
             let done = self.helm(&[args, &there].concat(), values)?;
-            println!(
-                "  {what:<20} {}",
-                if done.success { "done" } else { "FAILED" }
-            );
+            let result = if done.success { "done" } else { "FAILED" };
+            println!("  {what:<20} {result}");
             if !done.success {
-                failures.push(format!("{what}:\n{}{}", done.stdout, done.stderr));
+                failures.push(format!("{what}:\n{done}"));
             }
             Ok(())
         };
-        let chart = self.chart()?;
-        for file in files(&self.chart.join("ci"))? {
-            let Some(name) = name_of(&file)
-                .strip_suffix("-values.yaml")
-                .map(str::to_owned)
-            else {
-                continue;
-            };
-            call(
-                &format!("install {name}"),
-                &["install", RELEASE, chart, "--create-namespace"],
-                Some(&file),
-            )?;
-            call(
-                &format!("uninstall {name}"),
-                &["uninstall", RELEASE, "--wait"],
-                None,
-            )?;
+        let chart = utf8(&self.chart)?;
+        let install = ["install", RELEASE, chart, "--create-namespace"];
+        let uninstall = ["uninstall", RELEASE, "--wait"];
+        for (name, values) in self.values()? {
+            call(&format!("install {name}"), &install, values.as_deref())?;
+            call(&format!("uninstall {name}"), &uninstall, None)?;
         }
-        call(
-            "install",
-            &["install", RELEASE, chart, "--create-namespace"],
-            None,
-        )?;
-        call(
-            "to protect",
-            &[
-                "upgrade",
-                RELEASE,
-                chart,
-                "--reuse-values",
-                "--set",
-                "mode=protect",
-            ],
-            None,
-        )?;
-        call(
-            "one policy less",
-            &[
-                "upgrade",
-                RELEASE,
-                chart,
-                "--reuse-values",
-                "--set",
-                "policies.non-root.enabled=false",
-            ],
-            None,
-        )?;
-        call(
-            "warn only",
-            &[
-                "upgrade",
-                RELEASE,
-                chart,
-                "--reuse-values",
-                "--set",
-                "settings.action=warn",
-            ],
-            None,
-        )?;
-        call("uninstall", &["uninstall", RELEASE, "--wait"], None)
+        call("install", &install, None)?;
+        for (what, value) in [
+            ("to protect", "mode=protect"),
+            ("one policy less", "policies.non-root.enabled=false"),
+            ("warn only", "settings.action=warn"),
+        ] {
+            let upgrade = ["upgrade", RELEASE, chart, "--reuse-values", "--set", value];
+            call(what, &upgrade, None)?;
+        }
+        call("uninstall", &uninstall, None)
     }
 }
 
@@ -428,49 +333,17 @@ fn policies_accept(name: &str, values: &str) -> Result<bool> {
     Ok(true)
 }
 
-/// Returns the files of a folder, sorted by name.
-fn files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries =
-        fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?;
-    let mut files = Vec::new();
-    for entry in entries {
-        let file = entry?.path();
-        if file.is_file() {
-            files.push(file);
-        }
-    }
-    files.sort();
-    Ok(files)
-}
-
-fn name_of(file: &Path) -> String {
-    file.file_name()
-        .unwrap_or_default()
-        .to_string_lossy()
-        .into_owned()
-}
-
 /// Returns the objects of a text. None may occur twice.
 fn objects(name: &str, text: &str) -> Result<Objects> {
-    let parsed = manifest::parse(name, text.as_bytes());
-    if let Some(problem) = parsed.problems.first() {
-        bail!(
-            "{name}:{}:{}: {}",
-            problem.line,
-            problem.column,
-            problem.message
-        );
-    }
     let mut objects = Objects::new();
-    for document in parsed.documents {
+    for object in files::objects(name, text)? {
         let text = |pointer: &str| {
-            let text = document.value.pointer(pointer).and_then(Value::as_str);
-            text.map(str::to_owned)
-                .with_context(|| format!("{name}: an object without {pointer}"))
+            let text = object.pointer(pointer).and_then(Value::as_str);
+            text.with_context(|| format!("{name}: an object without {pointer}"))
         };
-        let key = (text("/kind")?, text("/metadata/name")?);
-        if objects.insert(key.clone(), document.value).is_some() {
-            bail!("{name}: {} {} is there twice", key.0, key.1);
+        let key = format!("{} {}", text("/kind")?, text("/metadata/name")?);
+        if objects.insert(key.clone(), object).is_some() {
+            bail!("{name}: {key} is there twice");
         }
     }
     Ok(objects)
@@ -479,7 +352,7 @@ fn objects(name: &str, text: &str) -> Result<Objects> {
 /// Returns the objects of the plain manifests in this folder of `deploy`.
 fn manifests(workspace: &Workspace, folder: &str) -> Result<Objects> {
     let mut all = Objects::new();
-    for file in files(&workspace.root.join("deploy").join(folder))? {
+    for file in entries(&workspace.root.join("deploy").join(folder))? {
         all.extend(objects(&name_of(&file), &fs::read_to_string(&file)?)?);
     }
     Ok(all)
@@ -490,31 +363,17 @@ fn differences(rendered: &Objects, plain: &Objects) -> Vec<String> {
     let mut wrong = Vec::new();
     let keys: BTreeSet<_> = rendered.keys().chain(plain.keys()).collect();
     for key in keys {
-        let (kind, name) = key;
-        match (rendered.get(key), plain.get(key)) {
-            (Some(rendered), Some(plain)) => {
-                let mut rendered = rendered.clone();
-                if let Some(labels) = rendered
-                    .pointer_mut("/metadata/labels")
-                    .and_then(Value::as_object_mut)
-                {
+        match (rendered.get(key).cloned(), plain.get(key)) {
+            (Some(mut rendered), Some(plain)) => {
+                if let Some(Value::Object(labels)) = rendered.pointer_mut("/metadata/labels") {
                     labels.retain(|label, _| !OF_HELM.contains(&label.as_str()));
                 }
-                let different = missing(plain, &rendered, "")
-                    .into_iter()
-                    .chain(missing(&rendered, plain, ""));
-                wrong.extend(
-                    different.map(|wrong| format!("plain manifests: {kind} {name}: {wrong}")),
-                );
+                let place = format!("plain manifests: {key}: ");
+                wrong.extend(missing(plain, &rendered, &place));
+                wrong.extend(missing(&rendered, plain, &place));
             }
-            (rendered, _) => {
-                let only = if rendered.is_some() {
-                    "only the chart has"
-                } else {
-                    "the chart has no"
-                };
-                wrong.push(format!("{only} {kind} {name}"));
-            }
+            (Some(_), None) => wrong.push(format!("only the chart has {key}")),
+            (None, _) => wrong.push(format!("the chart has no {key}")),
         }
     }
     wrong
@@ -524,15 +383,9 @@ fn differences(rendered: &Objects, plain: &Objects) -> Vec<String> {
 /// fields.
 fn missing(wanted: &Value, found: &Value, path: &str) -> Vec<String> {
     match (wanted, found) {
-        (Value::Object(wanted), Value::Object(found)) => wanted
+        (Value::Object(wanted), Value::Object(_)) => wanted
             .iter()
-            .flat_map(|(key, value)| {
-                missing(
-                    value,
-                    found.get(key).unwrap_or(&Value::Null),
-                    &format!("{path}/{key}"),
-                )
-            })
+            .flat_map(|(key, value)| missing(value, &found[key], &format!("{path}/{key}")))
             .collect(),
         (Value::Array(wanted), Value::Array(found)) if wanted.len() == found.len() => {
             let pairs = wanted.iter().zip(found).enumerate();
@@ -548,47 +401,28 @@ fn missing(wanted: &Value, found: &Value, path: &str) -> Vec<String> {
 /// Returns the contradictions in a rendering. No values may cause any.
 fn contradictions(objects: &Objects) -> Vec<String> {
     let mut wrong = Vec::new();
-    let none = Map::new();
-    for ((kind, name), object) in objects {
-        let spec = object["spec"].as_object().unwrap_or(&none);
-        let mut report = |what: &str| wrong.push(format!("{kind} {name}: {what}"));
-        if !kind.starts_with("ClusterAdmissionPolicy") {
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    for (key, object) in objects {
+        let (spec, selector) = (&object["spec"], &object["spec"]["namespaceSelector"]);
+        let mut report = |what: &str| wrong.push(format!("{key}: {what}"));
+        if !key.starts_with("ClusterAdmissionPolicy") {
             continue;
         }
-        let mutates = spec.get("mutating") == Some(&Value::Bool(true));
-        if mutates != (object.pointer("/spec/settings/mutate") == Some(&Value::Bool(true))) {
+        if (spec["mutating"] == true) != (spec["settings"]["mutate"] == true) {
             report("spec.mutating and spec.settings.mutate must say the same");
         }
-        if object
-            .pointer("/spec/namespaceSelector/matchLabels")
-            .is_some()
-        {
+        if selector.get("matchLabels").is_some() {
             report("the controller drops matchLabels");
         }
-        let namespaces = object
-            .pointer("/spec/namespaceSelector/matchExpressions/0/values")
-            .and_then(Value::as_array);
-        if !namespaces.is_some_and(|namespaces| namespaces.contains(&NAMESPACE.into())) {
+        if !list(&selector["matchExpressions"][0]["values"]).contains(&NAMESPACE.into()) {
             report("the namespace of the policy server must be left out");
         }
-        let rules = object
-            .pointer("/spec/rules")
-            .and_then(Value::as_array)
-            .map_or(&[][..], Vec::as_slice);
-        if rules.is_empty() {
+        if list(&spec["rules"]).is_empty() {
             report("there are no rules");
         }
-        for rule in rules {
-            let texts = |key: &str| {
-                rule[key]
-                    .as_array()
-                    .into_iter()
-                    .flatten()
-                    .filter_map(Value::as_str)
-            };
-            if texts("resources").any(|resource| resource.contains('/'))
-                && texts("operations").any(|does| does == "CREATE")
-            {
+        for rule in list(&spec["rules"]) {
+            let has_subresource = rule["resources"].to_string().contains('/');
+            if has_subresource && list(&rule["operations"]).contains(&"CREATE".into()) {
                 report(
                     "the audit scanner cannot list a subresource: it must be in a rule without CREATE",
                 );
@@ -605,7 +439,7 @@ mod tests {
     fn policy(spec: &Value) -> Objects {
         let object =
             json!({ "kind": "ClusterAdmissionPolicy", "metadata": { "name": "x" }, "spec": spec });
-        Objects::from([(("ClusterAdmissionPolicy".into(), "x".into()), object)])
+        Objects::from([("ClusterAdmissionPolicy x".into(), object)])
     }
 
     #[test]
@@ -647,27 +481,15 @@ mod tests {
     #[test]
     fn what_differs_is_told_with_its_place() {
         let found = json!({ "a": { "b": [1, { "c": 2 }], "d": 3 } });
-        assert_eq!(
-            missing(&json!({ "a": { "b": [1, { "c": 2 }] } }), &found, ""),
-            [""; 0]
-        );
-        assert_eq!(
-            missing(&json!({ "a": { "b": [1, { "c": 3 }] } }), &found, ""),
-            ["/a/b/1/c is 2, not 3"]
-        );
-        assert_eq!(
-            missing(&json!({ "a": { "b": [1] } }), &found, ""),
-            ["/a/b is [1,{\"c\":2}], not [1]"]
-        );
-        assert_eq!(
-            missing(&json!({ "e": 1 }), &found, ""),
-            ["/e is null, not 1"]
-        );
+        let missing = |wanted: Value| missing(&wanted, &found, "").join("\n");
+        let in_list = |list: Value| missing(json!({ "a": { "b": list } }));
+        assert_eq!(in_list(json!([1, { "c": 2 }])), "");
+        assert_eq!(in_list(json!([1, { "c": 3 }])), "/a/b/1/c is 2, not 3");
+        assert_eq!(in_list(json!([1])), "/a/b is [1,{\"c\":2}], not [1]");
+        assert_eq!(missing(json!({ "e": 1 })), "/e is null, not 1");
 
-        let (one, other) = (
-            policy(&json!({ "a": 1 })),
-            policy(&json!({ "a": 1, "b": 2 })),
-        );
+        let one = policy(&json!({ "a": 1 }));
+        let other = policy(&json!({ "a": 1, "b": 2 }));
         assert_eq!(differences(&one, &one), [""; 0]);
         assert_eq!(differences(&one, &other).len(), 1);
         assert_eq!(differences(&other, &one).len(), 1);

@@ -1,10 +1,10 @@
 //! A generated file, and how it is written.
 
-use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
+use fs_err as fs;
 
 use crate::package::Workspace;
 
@@ -17,32 +17,20 @@ pub(crate) const MARKS: (&str, &str) = ("<!-- policies:begin -->", "<!-- policie
 pub(crate) fn put(workspace: &Workspace, files: Vec<Derived>) -> Result<()> {
     let (count, mut changed) = (files.len(), 0);
     for Derived { file, wanted } in files {
-        let name = file
-            .strip_prefix(&workspace.root)
-            .unwrap_or(&file)
-            .display();
-        let present = present(&file)?;
-        if present == wanted {
+        if present(&file)? == wanted {
             continue;
         }
         changed += 1;
-        let folder = file
-            .parent()
-            .with_context(|| format!("{name} is in no folder"))?;
+        let name = workspace.shown(&file);
         if let Some(wanted) = wanted {
-            let write = || {
-                fs::create_dir_all(folder)?;
-                fs::write(&file, wanted)
-            };
-            write().with_context(|| format!("cannot write {name}"))?;
+            crate::files::write(&file, wanted)?;
             println!("wrote {name}");
         } else {
-            fs::remove_file(&file).with_context(|| format!("cannot remove {name}"))?;
+            fs::remove_file(&file)?;
             // The folder stays if it has other files.
-            if fs::remove_dir(folder).is_err() {
-                println!("removed {name}; its folder has other files");
-            } else {
-                println!("removed {name} and its folder");
+            match file.parent().map(fs::remove_dir) {
+                Some(Ok(())) => println!("removed {name} and its directory"),
+                _ => println!("removed {name}; its directory has other files"),
             }
         }
     }
@@ -62,9 +50,8 @@ pub(crate) struct Derived {
 /// Returns the text of a file, or `None` if the file does not exist.
 pub(crate) fn present(file: &Path) -> Result<Option<String>> {
     match fs::read_to_string(file) {
-        Ok(text) => Ok(Some(text)),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(error).with_context(|| format!("cannot read {}", file.display())),
+        text => Ok(Some(text?)),
     }
 }
 
@@ -82,8 +69,7 @@ pub(crate) fn part(
     name: &str,
     replace: impl FnOnce(&str) -> Result<String>,
 ) -> Result<Derived> {
-    let present =
-        fs::read_to_string(root.join(name)).with_context(|| format!("cannot read {name}"))?;
+    let present = fs::read_to_string(root.join(name))?;
     Ok(whole(root, name, replace(&present)?))
 }
 
@@ -94,11 +80,7 @@ pub(crate) fn between(
     text: &str,
     part: &str,
 ) -> Result<String> {
-    let marks = |mark: &str| {
-        text.match_indices(mark)
-            .map(|(at, _)| at)
-            .collect::<Vec<_>>()
-    };
+    let marks = |mark: &str| Vec::from_iter(text.match_indices(mark).map(|(at, _)| at));
     match (marks(begin).as_slice(), marks(end).as_slice()) {
         ([at], [to]) if at < to => Ok(format!("{}{begin}\n{part}{}", &text[..*at], &text[*to..])),
         _ => bail!("{file} must have the line `{begin}` and, below it, `{end}`, once each"),

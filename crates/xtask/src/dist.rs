@@ -5,20 +5,21 @@
 //! absent. With `--require`, this is an error. The packages for Artifact Hub link to these file names.
 
 use std::fmt::Write as _;
-use std::fs::{self, File};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use flate2::{Compression, GzBuilder};
+use fs_err::{self as fs, File};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
 use crate::deploy::CHART;
+use crate::files::{self, entries, name_of};
 use crate::package::Workspace;
-use crate::process;
+use crate::process::{self, said};
 use crate::workspace::GUEST;
 use crate::{reproducible, versions, workspace};
 
@@ -55,12 +56,7 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         folder: folder(&workspace),
         workspace,
     };
-    if dist.folder.exists() {
-        fs::remove_dir_all(&dist.folder)
-            .with_context(|| format!("cannot empty {}", dist.folder.display()))?;
-    }
-    fs::create_dir_all(&dist.folder)
-        .with_context(|| format!("cannot make {}", dist.folder.display()))?;
+    files::empty(&dist.folder)?;
 
     let mut absent = Vec::new();
     if !args.checker {
@@ -72,18 +68,12 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         dist.checker(&target)?;
         dist.wheel(&target, &mut absent)?;
         dist.bills(&target, args.checker, &mut absent)?;
-        fs::copy(
-            dist.workspace.root.join(INSTALL),
-            dist.folder.join("install.sh"),
-        )
-        .with_context(|| format!("cannot copy {INSTALL}"))?;
+        let script = dist.workspace.root.join(INSTALL);
+        fs::copy(script, dist.folder.join("install.sh"))?;
     }
     sums(&dist.folder)?;
-    for file in names(&dist.folder)? {
-        println!(
-            "  {:>11}  {file}",
-            fs::metadata(dist.folder.join(&file))?.len()
-        );
+    for file in entries(&dist.folder)? {
+        println!("  {:>11}  {}", fs::metadata(&file)?.len(), name_of(&file));
     }
     for absent in &absent {
         println!("ABSENT: {absent}");
@@ -113,25 +103,16 @@ struct Dist {
 impl Dist {
     /// Copies the annotated modules, if all of them have this version.
     fn modules(&self) -> Result<()> {
-        for policy in workspace::select(&self.workspace, &[])? {
-            let name = format!("{}.wasm", policy.name);
-            let file = self.workspace.target.join("policies").join(&name);
-            let wasm = fs::read(&file).with_context(|| {
-                format!("cannot read {}; make modules builds it", file.display())
-            })?;
+        for (name, wasm) in reproducible::shipped(&self.workspace)? {
+            let (name, version) = (format!("{name}.wasm"), &self.version);
             let metadata = crate::metadata::read(&wasm)?
                 .with_context(|| format!("{name} is not annotated"))?;
-            let said = metadata
-                .annotations
-                .unwrap_or_default()
-                .remove("io.kubewarden.policy.version");
-            if said.as_deref() != Some(&self.version) {
-                bail!(
-                    "{name} says that it is {}, not {}",
-                    said.unwrap_or_default(),
-                    self.version
-                );
-            }
+            let said = metadata.annotation("io.kubewarden.policy.version");
+            let said = said.unwrap_or_default();
+            ensure!(
+                said == version,
+                "{name} says that it is {said}, not {version}"
+            );
             fs::write(self.folder.join(name), wasm)?;
         }
         Ok(())
@@ -143,12 +124,10 @@ impl Dist {
             return Ok(asked.to_owned());
         }
         let host = host(&self.workspace.root)?;
-        let Some(musl) = host
-            .strip_suffix("-gnu")
-            .map(|system| format!("{system}-musl"))
-        else {
+        let Some(system) = host.strip_suffix("-gnu") else {
             return Ok(host);
         };
+        let musl = format!("{system}-musl");
         if is_installed(&musl)? {
             return Ok(musl);
         }
@@ -159,53 +138,28 @@ impl Dist {
 
     /// Builds the checker for the target, and packs it with the licence, the README and the changelog.
     fn checker(&self, target: &str) -> Result<()> {
-        let binary = self.binary(target)?;
+        let binary = checker(&self.workspace, target, &self.version)?;
         let name = format!("{CHECKER}-v{}-{target}", self.version);
-        let file = self.folder.join(format!("{name}.tar.gz"));
-        let pack = || -> Result<()> {
-            // The archive has no date and no owner, so the same binary gives the same archive.
-            let packed = GzBuilder::new().write(File::create(&file)?, Compression::best());
-            let mut archive = tar::Builder::new(packed);
-            let root = &self.workspace.root;
-            let command = format!(
-                "{CHECKER}{}",
-                if target.contains("windows") {
-                    ".exe"
-                } else {
-                    ""
-                }
-            );
-            for (from, to, mode) in [
-                (binary.clone(), command.as_str(), 0o755),
-                (root.join("LICENSE"), "LICENSE", 0o644),
-                (root.join("README.md"), "README.md", 0o644),
-                (root.join("CHANGELOG.md"), "CHANGELOG.md", 0o644),
-            ] {
-                let content =
-                    fs::read(&from).with_context(|| format!("cannot read {}", from.display()))?;
-                let mut header = tar::Header::new_ustar();
-                header.set_size(content.len() as u64);
-                header.set_mode(mode);
-                archive.append_data(&mut header, format!("{name}/{to}"), content.as_slice())?;
-            }
-            archive.into_inner()?.finish()?.flush()?;
-            Ok(())
-        };
-        pack().with_context(|| format!("cannot write {}", file.display()))
-    }
-
-    /// Returns the checker, built for the target.
-    fn binary(&self, target: &str) -> Result<PathBuf> {
-        checker(&self.workspace, target, &self.version)
+        let file = File::create(self.folder.join(format!("{name}.tar.gz")))?;
+        // The archive has no date and no owner, so the same binary gives the same archive.
+        let mut archive = tar::Builder::new(GzBuilder::new().write(file, Compression::best()));
+        let texts = ["LICENSE", "README.md", "CHANGELOG.md"];
+        let texts = texts.map(|name| (self.workspace.root.join(name), 0o644));
+        for (file, mode) in [(binary, 0o755)].into_iter().chain(texts) {
+            let content = fs::read(&file)?;
+            let mut header = tar::Header::new_ustar();
+            header.set_size(content.len() as u64);
+            header.set_mode(mode);
+            archive.append_data(&mut header, format!("{name}/{}", name_of(&file)), &*content)?;
+        }
+        Ok(archive.into_inner()?.finish()?.flush()?)
     }
 
     /// Packs the checker for pip and uv. `pyproject.toml` describes the package.
     fn wheel(&self, target: &str, absent: &mut Vec<String>) -> Result<()> {
         let Some(maturin) = process::find("MATURIN", "maturin")? else {
-            absent.push(
-                "the Python package: pip install maturin, or name the program by MATURIN"
-                    .to_owned(),
-            );
+            let advice = "pip install maturin, or name the program by MATURIN";
+            absent.push(format!("the Python package: {advice}"));
             return Ok(());
         };
         // With the same options, Cargo takes what it has built for the archive.
@@ -222,10 +176,10 @@ impl Dist {
             // The program needs no library, so it runs on every Linux.
             command.args(["--compatibility", "manylinux2014", "musllinux_1_1"]);
         }
-        if !command.status().context("cannot start maturin")?.success() {
-            bail!("maturin made no package for {target}");
-        }
-        Ok(())
+        process::run(
+            &mut command,
+            &format!("maturin made no package for {target}"),
+        )
     }
 
     /// Writes a bill of materials for the checker and, unless `checker_alone` is set, for each module. It lists the
@@ -233,55 +187,31 @@ impl Dist {
     ///
     /// cargo-cyclonedx writes beside each manifest, so it runs in a copy.
     fn bills(&self, target: &str, checker_alone: bool, absent: &mut Vec<String>) -> Result<()> {
-        let asked = Command::new(workspace::cargo())
-            .args(["cyclonedx", "--version"])
-            .output();
-        if !asked.is_ok_and(|asked| asked.status.success()) {
+        if said(Command::new(workspace::cargo()).args(["cyclonedx", "--version"])).is_err() {
             absent
                 .push("the bills of materials: cargo install --locked cargo-cyclonedx".to_owned());
             return Ok(());
         }
         let copy = TempDir::new()?;
         let root = copy.path();
-        for file in reproducible::files(&self.workspace.root)? {
-            reproducible::copy(&self.workspace.root.join(&file), &root.join(&file))?;
-        }
-        let mut asked = vec![(
-            target,
-            vec![(
-                format!("crates/{CHECKER}"),
-                format!("{CHECKER}-v{}-{target}", self.version),
-            )],
-        )];
+        reproducible::copy_sources(&self.workspace.root, root)?;
+        let checker = format!("{CHECKER}-v{}-{target}", self.version);
+        let mut asked = vec![(target, vec![(format!("crates/{CHECKER}"), checker)])];
         if !checker_alone {
-            let policies = self.workspace.policies.iter();
-            asked.push((
-                GUEST,
-                policies
-                    .map(|policy| (format!("policies/{}", policy.name), policy.name.clone()))
-                    .collect(),
-            ));
+            let names = self.workspace.policies.iter().map(|policy| &policy.name);
+            let policies = names.map(|name| (format!("policies/{name}"), name.clone()));
+            asked.push((GUEST, policies.collect()));
         }
         for (target, packages) in asked {
             let mut command = Command::new(workspace::cargo());
-            command.current_dir(root).args([
-                "cyclonedx",
-                "--quiet",
-                "--format",
-                "json",
-                "--spec-version",
-                "1.5",
-            ]);
+            command.current_dir(root).args(["cyclonedx", "--quiet"]);
+            command.args(["--format", "json", "--spec-version", "1.5"]);
             command.args(["--all", "--target", target, "--override-filename", "bill"]);
             command.env("SOURCE_DATE_EPOCH", self.day()?);
             let made = process::output(command, copy.path(), LIMIT)?;
-            if !made.success {
-                bail!("cargo cyclonedx: {}{}", made.stdout, made.stderr);
-            }
+            ensure!(made.success, "cargo cyclonedx: {made}");
             for (package, name) in packages {
-                let bill = root.join(&package).join("bill.json");
-                let text =
-                    fs::read_to_string(&bill).with_context(|| format!("no bill of {package}"))?;
+                let text = fs::read_to_string(root.join(&package).join("bill.json"))?;
                 let text = placeless(&text, &package, &self.version)?;
                 fs::write(self.folder.join(format!("{name}.cdx.json")), text)?;
             }
@@ -295,9 +225,8 @@ impl Dist {
             return Ok(day);
         }
         let mut git = Command::new("git");
-        git.args(["log", "-1", "--format=%ct"])
-            .current_dir(&self.workspace.root);
-        said(git)
+        git.args(["log", "-1", "--format=%ct"]);
+        said(git.current_dir(&self.workspace.root))
     }
 
     /// Packs the chart with Helm.
@@ -308,16 +237,11 @@ impl Dist {
         };
         let scratch = TempDir::new()?;
         let mut command = Command::new(helm);
-        command
-            .arg("package")
-            .arg(self.workspace.root.join(CHART))
-            .arg("--destination")
-            .arg(&self.folder);
+        command.arg("package").arg(self.workspace.root.join(CHART));
+        command.arg("--destination").arg(&self.folder);
         let made = process::output(command, scratch.path(), LIMIT)?;
         let file = self.folder.join(chart_file(&self.version));
-        if !made.success || !file.is_file() {
-            bail!("helm package: {}{}", made.stdout, made.stderr);
-        }
+        ensure!(made.success && file.is_file(), "helm package: {made}");
         Ok(())
     }
 }
@@ -351,34 +275,21 @@ pub(crate) fn checker(workspace: &Workspace, target: &str, version: &str) -> Res
         command.args(["--target", target]);
         folder.push(target);
     }
-    if !command.status().context("cannot start cargo")?.success() {
-        bail!("the checker cannot be built for {target}");
-    }
-    let binary = folder.join("release").join(format!(
-        "{CHECKER}{}",
-        if target.contains("windows") {
-            ".exe"
-        } else {
-            ""
-        }
-    ));
-    let system = |target: &str| {
-        target
-            .strip_suffix("-musl")
-            .or(target.strip_suffix("-gnu"))
-            .unwrap_or(target)
-            .to_owned()
+    process::run(
+        &mut command,
+        &format!("the checker cannot be built for {target}"),
+    )?;
+    let ending = if target.contains("windows") {
+        ".exe"
+    } else {
+        ""
     };
+    let binary = folder.join("release").join(format!("{CHECKER}{ending}"));
+    let system = |target: &str| target.replace("-musl", "-gnu");
     if system(target) == system(&host) {
-        let mut asked = Command::new(&binary);
-        asked.arg("--version");
-        let told = said(asked)?;
-        if told != format!("{CHECKER} {version}") {
-            bail!(
-                "{} calls itself {told}, not {CHECKER} {version}",
-                binary.display()
-            );
-        }
+        let told = said(Command::new(&binary).arg("--version"))?;
+        let (file, wanted) = (binary.display(), format!("{CHECKER} {version}"));
+        ensure!(told == wanted, "{file} calls itself {told}, not {wanted}");
     }
     Ok(binary)
 }
@@ -386,73 +297,35 @@ pub(crate) fn checker(workspace: &Workspace, target: &str, version: &str) -> Res
 /// Returns the target of this machine, as Rust names it.
 pub(crate) fn host(root: &Path) -> Result<String> {
     let mut rustc = Command::new("rustc");
-    rustc.args(["--print", "host-tuple"]).current_dir(root);
-    said(rustc)
+    said(rustc.args(["--print", "host-tuple"]).current_dir(root))
 }
 
 /// Returns whether Rust can build for the target.
 pub(crate) fn is_installed(target: &str) -> Result<bool> {
     let mut rustc = Command::new("rustc");
     rustc.args(["--print", "target-libdir", "--target", target]);
-    Ok(Path::new(&said(rustc)?).is_dir())
+    Ok(Path::new(&said(&mut rustc)?).is_dir())
 }
 
-/// Returns the output of a program, without the last line break.
-fn said(mut command: Command) -> Result<String> {
-    let name = command.get_program().display().to_string();
-    let output = command
-        .output()
-        .with_context(|| format!("cannot start {name}"))?;
-    if !output.status.success() {
-        bail!(
-            "{name} failed: {}",
-            String::from_utf8_lossy(&output.stderr).trim_end()
-        );
-    }
-    Ok(String::from_utf8(output.stdout)
-        .with_context(|| format!("{name} said something unreadable"))?
-        .trim_end()
-        .to_owned())
+/// Returns the SHA-256 digest of some bytes, as hexadecimal digits.
+pub(crate) fn sha256(bytes: impl AsRef<[u8]>) -> String {
+    let digits = Sha256::digest(bytes).into_iter();
+    Vec::from_iter(digits.map(|byte| format!("{byte:02x}"))).concat()
 }
 
-/// Returns the names of the files in the folder, sorted.
-fn names(folder: &Path) -> Result<Vec<String>> {
-    let mut names = Vec::new();
-    for entry in
-        fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?
-    {
-        names.push(
-            entry?
-                .file_name()
-                .into_string()
-                .ok()
-                .context("a file has a name that is not UTF-8")?,
-        );
-    }
-    names.sort();
-    Ok(names)
-}
-
-/// Returns the SHA-256 digest of a file, as hexadecimal digits.
+/// Returns the SHA-256 digest of a file.
 pub(crate) fn digest(file: &Path) -> Result<String> {
-    let content = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
-    let mut digits = String::new();
-    for byte in Sha256::digest(content) {
-        write!(digits, "{byte:02x}")?;
-    }
-    Ok(digits)
+    Ok(sha256(fs::read(file)?))
 }
 
 /// Writes the checksums of all files in the folder.
 fn sums(folder: &Path) -> Result<()> {
     let mut sums = String::new();
-    for name in names(folder)?.into_iter().filter(|name| name != SUMS) {
-        writeln!(sums, "{}  {name}", digest(&folder.join(&name))?)?;
+    for file in entries(folder)?.iter().filter(|file| !file.ends_with(SUMS)) {
+        writeln!(sums, "{}  {}", digest(file)?, name_of(file))?;
     }
-    if sums.is_empty() {
-        bail!("{} is empty", folder.display());
-    }
-    fs::write(folder.join(SUMS), sums).with_context(|| format!("cannot write {SUMS}"))
+    ensure!(!sums.is_empty(), "{} is empty", folder.display());
+    Ok(fs::write(folder.join(SUMS), sums)?)
 }
 
 #[cfg(test)]

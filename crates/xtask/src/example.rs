@@ -6,17 +6,17 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use cluster::{Cluster, Resources};
 use corpus::Requests;
 use policy::Host;
 use policy::cluster::Lookups;
 use serde_json::{Value, json};
 
-use crate::derived::{COMMAND, Derived};
+use crate::derived::{COMMAND, Derived, whole};
 use crate::metadata::Metadata;
 use crate::package::Package;
-use crate::{settings, yaml};
+use crate::{files, settings, yaml};
 
 /// The lines before and after the command in the README. A policy without them has no such files.
 pub(crate) const MARKS: (&str, &str) = ("<!-- kwctl -->", "<!-- /kwctl -->");
@@ -69,14 +69,12 @@ impl<'a> Example<'a> {
     /// Returns the request and the recorded look-ups. An example without look-ups has no file for them.
     pub(crate) fn files(&self) -> Result<[Derived; 2]> {
         let look_ups = format!(
-            "# The look-ups for request.json, for kwctl to replay. Written by {COMMAND} from ../README.md.\n{}",
+            "# The lookups for request.json, for kwctl to replay. Written by {COMMAND} from ../README.md.\n{}",
             yaml::write(&self.exchanges)?
         );
+        let request = serde_json::to_string_pretty(&self.request)? + "\n";
         Ok([
-            Derived {
-                file: self.policy.folder.join(REQUEST),
-                wanted: Some(serde_json::to_string_pretty(&self.request)? + "\n"),
-            },
+            whole(&self.policy.folder, REQUEST, request),
             Derived {
                 file: self.policy.folder.join(LOOK_UPS),
                 wanted: (!self.exchanges.is_empty()).then_some(look_ups),
@@ -124,16 +122,7 @@ fn objects(file: &str, readme: &str) -> Result<Vec<Value>> {
         .lines()
         .skip_while(|line| !line.starts_with("```yaml deny"));
     let block: Vec<&str> = lines.skip(1).take_while(|line| *line != "```").collect();
-    let parsed = manifest::parse(file, block.join("\n").as_bytes());
-    if let Some(problem) = parsed.problems.first() {
-        bail!(
-            "{file}: line {} of the example: {}",
-            problem.line,
-            problem.message
-        );
-    }
-    let documents = parsed.documents.into_iter();
-    Ok(documents.map(|document| document.value).collect())
+    files::objects(&format!("the example of {file}"), &block.join("\n"))
 }
 
 /// A host that answers from the objects of the example, and records each call.
@@ -162,19 +151,15 @@ impl Host for Recorder<'_> {
             "list_resources_by_namespace" => {
                 let items = self.cluster.list(api_version, kind, namespace);
                 let items: Vec<&Value> = items.map(Arc::as_ref).collect();
-                (
-                    "KubernetesListResourceNamespace",
-                    Ok(json!({ "items": items })),
-                )
+                let answer = json!({ "items": items });
+                ("KubernetesListResourceNamespace", Ok(answer))
             }
             "get_resource" => {
                 let name = text("name");
                 let object = self.cluster.find(api_version, kind, namespace, name);
                 let absent = || format!("Cannot find {api_version}/{kind} named '{name}'");
-                (
-                    "KubernetesGetResource",
-                    object.map(|object| Value::clone(object)).ok_or_else(absent),
-                )
+                let answer = object.map(|object| Value::clone(object)).ok_or_else(absent);
+                ("KubernetesGetResource", answer)
             }
             _ => return Err(format!("{operation} cannot be recorded")),
         };
@@ -185,11 +170,10 @@ impl Host for Recorder<'_> {
         };
         let fields = yaml::write(&question).map_err(|error| error.to_string())?;
         let exchange = json!({ "type": "Exchange", "request": format!("!{variant}\n{fields}"), "response": response });
-        let mut exchanges = self
-            .exchanges
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        exchanges.push(exchange);
+        let exchanges = self.exchanges.lock();
+        exchanges
+            .unwrap_or_else(PoisonError::into_inner)
+            .push(exchange);
         answer.map(|answer| answer.to_string().into_bytes())
     }
 }

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use anyhow::{Context, Result, bail};
 use policy::settings::SHARED;
 
-use crate::derived::{COMMAND, Derived, MARKS, between, part, present, put};
+use crate::derived::{COMMAND, Derived, MARKS, between, part, present, put, whole};
 use crate::metadata::requests;
 use crate::package::Workspace;
 use crate::{artifacthub, deploy, readme, released, settings, workspace};
@@ -30,7 +30,7 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         return put(&workspace, files);
     }
     for Derived { file, wanted } in &files {
-        let name = file.strip_prefix(&workspace.root).unwrap_or(file).display();
+        let name = workspace.shown(file);
         match (present(file)?, wanted) {
             (present, Some(wanted)) => {
                 if let Some(line) = first_difference(&present.unwrap_or_default(), wanted) {
@@ -54,30 +54,17 @@ fn derived(workspace: &Workspace) -> Result<Vec<Derived>> {
             between("README.md", MARKS, text, &table(workspace)?)
         })?,
         part(root, "docs/settings.md", |text| {
-            between(
-                "docs/settings.md",
-                settings::MARKS,
-                text,
-                &settings::table(SHARED),
-            )
+            let table = settings::table(SHARED);
+            between("docs/settings.md", settings::MARKS, text, &table)
         })?,
         released::derived(root)?,
     ];
     for policy in &workspace.policies {
-        files.push(Derived {
-            file: policy.folder.join("metadata.yml"),
-            wanted: Some(requests::file(policy)?),
-        });
-        let questions = settings::questions(&policy.name)?;
-        files.push(Derived {
-            file: policy.folder.join("questions-ui.yml"),
-            wanted: Some(questions),
-        });
+        let file = |name: &str, text: String| whole(&policy.folder, name, text);
+        files.push(file("metadata.yml", requests::file(policy)?));
+        files.push(file("questions-ui.yml", settings::questions(&policy.name)?));
         let readme = readme::updated(policy)?;
-        files.push(Derived {
-            file: policy.folder.join("README.md"),
-            wanted: Some(readme.text),
-        });
+        files.push(file("README.md", readme.text));
         files.extend(readme.example);
     }
     files.extend(artifacthub::derived(workspace)?);
@@ -91,13 +78,10 @@ fn table(workspace: &Workspace) -> Result<String> {
     for policy in &workspace.policies {
         let name = &policy.name;
         let metadata = requests::metadata(policy, &BTreeMap::new())?;
-        let kinds = metadata
-            .annotations
-            .as_ref()
-            .and_then(|annotations| annotations.get("io.artifacthub.resources"))
-            .with_context(|| {
-                format!("policies/{name}/metadata.yml: io.artifacthub.resources is missing")
-            })?;
+        let kinds = metadata.annotation("io.artifacthub.resources");
+        let kinds = kinds.with_context(|| {
+            format!("policies/{name}/metadata.yml: io.artifacthub.resources is missing")
+        })?;
         let asks = policy.description.trim();
         if asks.is_empty() || asks.contains(['|', '\n']) {
             bail!(
@@ -116,13 +100,6 @@ fn table(workspace: &Workspace) -> Result<String> {
 
 /// Returns the first line, from 1, in which the texts differ.
 fn first_difference(present: &str, wanted: &str) -> Option<usize> {
-    if present == wanted {
-        return None;
-    }
-    let equal = present
-        .lines()
-        .zip(wanted.lines())
-        .take_while(|(present, wanted)| present == wanted)
-        .count();
-    Some(equal + 1)
+    let lines = present.lines().zip(wanted.lines());
+    (present != wanted).then(|| lines.take_while(|(one, other)| one == other).count() + 1)
 }

@@ -3,15 +3,14 @@
 //! The image contains the checker and its licence. The checker needs no library, and the policies are part of it. This
 //! command builds the image for this machine. The release workflow builds it for two platforms from the same file.
 
-use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
+use fs_err as fs;
 
-use crate::process;
-use crate::{dist, reproducible, versions, workspace};
+use crate::{dist, files, process, versions, workspace};
 
 /// The programs that can build an image, in the order in which they are tried.
 const BUILDERS: [&str; 3] = ["podman", "docker", "buildah"];
@@ -39,11 +38,7 @@ pub(crate) fn run(args: &Args) -> Result<()> {
             "no image: none of {} works here, nor is one named by CONTAINER",
             BUILDERS.join(", ")
         );
-        if args.require {
-            bail!("{absent}");
-        }
-        println!("DID NOT RUN: {absent}");
-        return Ok(());
+        return process::did_not_run(&absent, args.require);
     };
     let version = versions::version(&workspace)?;
     let (target, platform) = target(&dist::host(&workspace.root)?)?;
@@ -52,37 +47,22 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     }
     let binary = dist::checker(&workspace, &target, &version)?;
     let folder = workspace.target.join("image");
-    reproducible::copy(&binary, &folder.join(format!("quorate-{platform}")))?;
-    reproducible::copy(&workspace.root.join("LICENSE"), &folder.join("LICENSE"))?;
+    files::copy(&binary, &folder.join(format!("quorate-{platform}")))?;
+    files::copy(&workspace.root.join("LICENSE"), &folder.join("LICENSE"))?;
 
-    let tag = args
-        .tag
-        .clone()
-        .unwrap_or_else(|| format!("quorate:{version}"));
-    let buildah = name(&builder) == "buildah";
+    let tag = args.tag.clone().unwrap_or(format!("quorate:{version}"));
+    let buildah = builder.file_stem().is_some_and(|name| name == "buildah");
     let mut command = Command::new(&builder);
-    command.args(if buildah {
-        &["build", "--layers=false"][..]
-    } else {
-        &["build"]
-    });
-    command.args([
-        "--build-arg",
-        &format!("TARGETARCH={platform}"),
-        "--tag",
-        &tag,
-    ]);
     command
-        .arg("--file")
-        .arg(workspace.root.join("Containerfile"))
-        .arg(&folder);
-    if !command
-        .status()
-        .with_context(|| format!("cannot start {}", builder.display()))?
-        .success()
-    {
-        bail!("{} built no image", builder.display());
-    }
+        .arg("build")
+        .args(buildah.then_some("--layers=false"));
+    command.args(["--build-arg", &format!("TARGETARCH={platform}")]);
+    command.args(["--tag", &tag, "--file"]);
+    command.args([workspace.root.join("Containerfile"), folder]);
+    process::run(
+        &mut command,
+        &format!("{} built no image", builder.display()),
+    )?;
     let image = Image {
         builder: &builder,
         buildah,
@@ -90,14 +70,9 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     };
     // The output counts, too, because a container that does not even start also has an exit code.
     for (file, code, word) in [(BROKEN, 1, " errors"), (SOUND, 0, "1 file")] {
-        let manifest =
-            fs::read(workspace.root.join(file)).with_context(|| format!("cannot read {file}"))?;
-        let (found, said) = image.check(&manifest)?;
-        let Some(summary) = said
-            .lines()
-            .find(|line| line.contains(word))
-            .filter(|_| found == Some(code))
-        else {
+        let (found, said) = image.check(&fs::read(workspace.root.join(file))?)?;
+        let summary = said.lines().find(|line| line.contains(word));
+        let Some(summary) = summary.filter(|_| found == Some(code)) else {
             bail!(
                 "{file}: the checker in {tag} must end with {code}, and ended with {found:?}, saying:\n{said}"
             );
@@ -111,25 +86,13 @@ pub(crate) fn run(args: &Args) -> Result<()> {
 /// Returns the program that builds images. The client of Docker may be there without its engine.
 fn builder() -> Result<Option<PathBuf>> {
     for name in BUILDERS {
-        let Some(found) = process::find("CONTAINER", name)? else {
-            continue;
-        };
-        if Command::new(&found)
-            .arg("info")
-            .output()
-            .is_ok_and(|answer| answer.status.success())
+        if let Some(found) = process::find("CONTAINER", name)?
+            && process::said(Command::new(&found).arg("info")).is_ok()
         {
             return Ok(Some(found));
         }
     }
     Ok(None)
-}
-
-fn name(program: &Path) -> &str {
-    program
-        .file_stem()
-        .and_then(|name| name.to_str())
-        .unwrap_or_default()
 }
 
 /// Returns the target of the checker in the image, as Rust and as containers name it.
@@ -152,43 +115,19 @@ struct Image<'a> {
 impl Image<'_> {
     /// Runs `check -` for a manifest, in a container without a network. Returns the exit code and the output.
     fn check(&self, manifest: &[u8]) -> Result<(Option<i32>, String)> {
-        if !self.buildah {
-            let mut command = Command::new(self.builder);
-            command.args([
-                "run",
-                "--rm",
-                "--interactive",
-                "--network=none",
-                "--read-only",
-                self.tag,
-                "check",
-                "-",
-            ]);
-            return fed(command, manifest);
-        }
-        let mut from = Command::new(self.builder);
-        from.args(["from", self.tag]);
-        let made = from.output().context("cannot start buildah")?;
-        if !made.status.success() {
-            bail!("buildah from: {}", String::from_utf8_lossy(&made.stderr));
-        }
-        let container = String::from_utf8_lossy(&made.stdout).trim().to_owned();
         let mut run = Command::new(self.builder);
+        if !self.buildah {
+            run.args(["run", "--rm", "--interactive", "--network=none"]);
+            run.args(["--read-only", self.tag, "check", "-"]);
+            return fed(run, manifest);
+        }
+        let container = process::said(Command::new(self.builder).args(["from", self.tag]))?;
         // With this isolation, buildah also works on machines that allow no containers.
-        run.args([
-            "run",
-            "--isolation=chroot",
-            &container,
-            "--",
-            "/quorate",
-            "check",
-            "-",
-        ]);
+        run.args(["run", "--isolation=chroot", &container]);
+        run.args(["--", "/quorate", "check", "-"]);
         let code = fed(run, manifest);
-        let mut remove = Command::new(self.builder);
-        remove.args(["rm", &container]).stdout(Stdio::null());
         // The result of the check matters more than a container that is not removed.
-        drop(remove.status());
+        drop(Command::new(self.builder).args(["rm", &container]).output());
         code
     }
 }
@@ -202,19 +141,14 @@ fn fed(mut command: Command, input: &[u8]) -> Result<(Option<i32>, String)> {
         .context("cannot start the container")?;
     // The checker reads all input before it writes, so this cannot block. If it ends early, its exit code says more
     // than the broken pipe.
-    let written = child
-        .stdin
-        .take()
-        .context("nothing can be written")?
-        .write_all(input);
+    let stdin = child.stdin.take().context("nothing can be written");
+    let written = stdin?.write_all(input);
     let output = child.wait_with_output()?;
     if output.status.success() {
         written?;
     }
-    Ok((
-        output.status.code(),
-        String::from_utf8_lossy(&output.stdout).into_owned(),
-    ))
+    let text = String::from_utf8_lossy(&output.stdout).into_owned();
+    Ok((output.status.code(), text))
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ mod deploy;
 mod derived;
 mod dist;
 mod example;
+mod files;
 mod generate;
 mod image;
 mod metadata;

@@ -51,6 +51,12 @@ pub(crate) struct Metadata {
     pub(crate) minimum_kubewarden_version: Option<Version>,
 }
 
+impl Metadata {
+    pub(crate) fn annotation(&self, key: &str) -> Option<&str> {
+        Some(self.annotations.as_ref()?.get(key)?)
+    }
+}
+
 const fn background_audit_default() -> bool {
     true
 }

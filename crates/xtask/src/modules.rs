@@ -6,12 +6,12 @@
 use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::Result;
 use cargo_metadata::{Metadata, MetadataCommand};
 
-use crate::annotate;
 use crate::package::Workspace;
 use crate::workspace::{self, GUEST};
+use crate::{annotate, process};
 
 /// Environment variables that would change the code of a module.
 const FLAGS: [&str; 4] = [
@@ -31,12 +31,7 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args) -> Result<()> {
     let workspace = workspace::find()?;
-    Build {
-        workspace: &workspace,
-        home: None,
-        mapped: true,
-    }
-    .run(&args.names)?;
+    Build::new(&workspace).run(&args.names)?;
     annotate::run(&annotate::Args {
         names: args.names.clone(),
     })
@@ -51,7 +46,16 @@ pub(crate) struct Build<'a> {
     pub(crate) mapped: bool,
 }
 
-impl Build<'_> {
+impl<'a> Build<'a> {
+    /// Returns the build that is shipped.
+    pub(crate) fn new(workspace: &'a Workspace) -> Self {
+        Self {
+            workspace,
+            home: None,
+            mapped: true,
+        }
+    }
+
     /// Builds the policies with these names. Without names, it builds all.
     pub(crate) fn run(&self, names: &[String]) -> Result<()> {
         let policies = workspace::select(self.workspace, names)?;
@@ -66,10 +70,10 @@ impl Build<'_> {
         for policy in policies {
             command.args(["--package", &policy.package]);
         }
-        if !command.status().context("cannot start cargo")?.success() {
-            bail!("the policies cannot be built for {GUEST}");
-        }
-        Ok(())
+        process::run(
+            &mut command,
+            &format!("the policies cannot be built for {GUEST}"),
+        )
     }
 
     /// Returns Cargo's metadata of the policies and of all their dependencies. Cargo may have to download some first.

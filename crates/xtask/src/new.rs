@@ -1,9 +1,9 @@
 //! `new`: writes a small policy that works, as the start of another one.
 
-use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use fs_err as fs;
 
 use crate::workspace;
 
@@ -61,12 +61,8 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         "{name} = {{ package = \"quorate-{name}\", version = \"{}\", path = \"../../policies/{name}\" }}",
         env!("CARGO_PKG_VERSION")
     );
-    add_line(
-        &root,
-        "crates/builtin/Cargo.toml",
-        "path = \"../../policies/",
-        &dependency,
-    )?;
+    let mark = "path = \"../../policies/";
+    add_line(&root, "crates/builtin/Cargo.toml", mark, &dependency)?;
     let entry = format!(
         "    Entry::of::<{}::{type_name}>(),",
         name.replace('-', "_")
@@ -79,20 +75,14 @@ pub(crate) fn run(args: &Args) -> Result<()> {
 }
 
 fn write(root: &Path, path: &str, text: &str) -> Result<()> {
-    let file = root.join(path);
-    let write = || {
-        fs::create_dir_all(file.parent().unwrap_or(root))?;
-        fs::write(&file, text)
-    };
-    write().with_context(|| format!("cannot write {path}"))?;
+    crate::files::write(&root.join(path), text)?;
     println!("wrote {path}");
     Ok(())
 }
 
 /// Adds a line to the sorted lines of a file that have `mark`.
 fn add_line(root: &Path, path: &str, mark: &str, line: &str) -> Result<()> {
-    let text =
-        fs::read_to_string(root.join(path)).with_context(|| format!("cannot read {path}"))?;
+    let text = fs::read_to_string(root.join(path))?;
     let mut lines: Vec<&str> = text.lines().collect();
     let before = lines
         .iter()
@@ -108,12 +98,8 @@ fn add_line(root: &Path, path: &str, mark: &str, line: &str) -> Result<()> {
 
 /// Refuses a name that Cargo or Kubernetes does not accept, or that is in use.
 fn check_name(name: &str, root: &Path) -> Result<()> {
-    let is_word = |word: &str| {
-        !word.is_empty()
-            && word
-                .bytes()
-                .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
-    };
+    let is_letter = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit();
+    let is_word = |word: &str| !word.is_empty() && word.chars().all(is_letter);
     if !name.split('-').all(is_word) || !name.starts_with(|first: char| first.is_ascii_lowercase())
     {
         bail!(
@@ -130,11 +116,9 @@ fn check_name(name: &str, root: &Path) -> Result<()> {
         bail!("`{name}`: leave out `-policy`, because everything in policies/ is one");
     }
     // `cargo test -p NAME` cannot tell two crates of one name apart.
-    let lock = fs::read_to_string(root.join("Cargo.lock")).context("cannot read Cargo.lock")?;
-    if lock
-        .lines()
-        .any(|line| line == format!("name = \"quorate-{name}\""))
-    {
+    let lock = fs::read_to_string(root.join("Cargo.lock"))?;
+    let entry = format!("name = \"quorate-{name}\"");
+    if lock.lines().any(|line| line == entry) {
         bail!("`{name}` is in use: Cargo.lock has a crate of that name");
     }
     for folder in ["policies", "test-data"] {
@@ -145,12 +129,8 @@ fn check_name(name: &str, root: &Path) -> Result<()> {
     Ok(())
 }
 
-fn capitalised(word: &str) -> String {
+pub(crate) fn capitalised(word: &str) -> String {
     let mut letters = word.chars();
-    letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_uppercase)
-        .chain(letters)
-        .collect()
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
 }

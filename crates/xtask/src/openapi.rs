@@ -2,11 +2,11 @@
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
+use cluster::resources::join_api_version;
+use fs_err as fs;
 use serde_json::{Map, Value, json};
 
 /// The kinds that policies judge: group and kind.
@@ -27,7 +27,7 @@ const KINDS: [(&str, &str); 11] = [
 const LEFT_OUT: [&str; 2] = ["managedFields", "status"];
 
 /// Reads `OpenAPI` documents, as `kubectl get --raw /openapi/v3/apis/apps/v1` prints them. Keeps the types of the kinds
-/// that policies judge, without descriptions.
+/// that policies check, without descriptions.
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// The documents of api/v1, apis/apps/v1, apis/autoscaling/v2, apis/batch/v1 and apis/policy/v1
@@ -47,17 +47,11 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     let mut versions = BTreeSet::new();
     for path in &args.documents {
         let document = read(path)?;
-        versions.insert(
-            document["info"]["version"]
-                .as_str()
-                .unwrap_or("unknown")
-                .to_owned(),
-        );
+        let version = document["info"]["version"].as_str();
+        versions.insert(version.unwrap_or("unknown").to_owned());
         let Some(schemas) = document["components"]["schemas"].as_object() else {
-            bail!(
-                "{}: there are no components.schemas: this is no OpenAPI 3 document",
-                path.display()
-            );
+            let file = path.display();
+            bail!("{file}: there are no components.schemas: this is no OpenAPI 3 document");
         };
         types.extend(schemas.clone());
     }
@@ -66,14 +60,11 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         "the documents are of several servers: {versions:?}"
     );
     let written = reduced(&types, versions.first().map_or("", String::as_str))?;
-    if let Some(folder) = args.out.parent() {
-        fs::create_dir_all(folder).with_context(|| format!("cannot make {}", folder.display()))?;
-    }
-    fs::write(&args.out, written).with_context(|| format!("cannot write {}", args.out.display()))
+    crate::files::write(&args.out, written)
 }
 
 fn read(path: &Path) -> Result<Value> {
-    let text = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
+    let text = fs::read(path)?;
     serde_json::from_slice(&text).with_context(|| format!("{} is no JSON", path.display()))
 }
 
@@ -101,24 +92,16 @@ fn reduced(types: &BTreeMap<String, Value>, version: &str) -> Result<String> {
             simple(schema, &mut wanted).with_context(|| format!("type {}", place.key()))?;
         place.insert(schema);
     }
-    let mut text = format!("{{\n\"version\": {},\n\"kinds\": {{\n", json!(version));
-    lines(
-        &mut text,
-        kinds.iter().map(|(kind, name)| (kind, json!(name))),
-    );
-    text.push_str("},\n\"types\": {\n");
-    lines(&mut text, kept);
-    text.push_str("}\n}\n");
-    Ok(text)
+    let kinds = lines(kinds.into_iter().map(|(kind, name)| (kind, json!(name))));
+    let (version, types) = (json!(version), lines(kept.into_iter()));
+    Ok(format!(
+        "{{\n\"version\": {version},\n\"kinds\": {{\n{kinds}\n}},\n\"types\": {{\n{types}\n}}\n}}\n"
+    ))
 }
 
-fn lines(text: &mut String, entries: impl IntoIterator<Item = (impl AsRef<str>, Value)>) {
-    let lines: Vec<String> = entries
-        .into_iter()
-        .map(|(name, value)| format!("{}: {value}", json!(name.as_ref())))
-        .collect();
-    // Writing to a String cannot fail.
-    let _ = writeln!(text, "{}", lines.join(",\n"));
+fn lines(entries: impl Iterator<Item = (String, Value)>) -> String {
+    let lines = entries.map(|(name, value)| format!("{}: {value}", json!(name)));
+    Vec::from_iter(lines).join(",\n")
 }
 
 /// Returns the API version of the schema, if it belongs to the kind.
@@ -132,13 +115,7 @@ fn api_version(schema: &Value, group: &str, kind: &str) -> Option<String> {
     };
     let version = own["version"].as_str()?;
     let is_it = own["group"] == group && own["kind"] == kind;
-    is_it.then(|| {
-        if group.is_empty() {
-            version.to_owned()
-        } else {
-            format!("{group}/{version}")
-        }
-    })
+    is_it.then(|| join_api_version(group, version))
 }
 
 /// Returns a schema in a simple form, and adds the types that it names to `wanted`.
@@ -171,10 +148,8 @@ fn simple(schema: &Value, wanted: &mut Vec<String>) -> Result<Value> {
             let mut fields = Map::new();
             for (name, field) in schema["properties"].as_object().into_iter().flatten() {
                 if !LEFT_OUT.contains(&name.as_str()) {
-                    fields.insert(
-                        name.clone(),
-                        simple(field, wanted).with_context(|| format!("field {name}"))?,
-                    );
+                    let field = simple(field, wanted).with_context(|| format!("field {name}"))?;
+                    fields.insert(name.clone(), field);
                 }
             }
             let required = schema.get("required").cloned().unwrap_or_else(|| json!([]));
@@ -226,18 +201,11 @@ mod tests {
     fn what_the_kinds_reach_is_kept_in_one_line_each() {
         let text = reduced(&schemas(), "v1.2.3").unwrap();
         let read: Value = serde_json::from_str(&text).unwrap();
-        assert_eq!(
-            (
-                &read["version"],
-                &read["kinds"]["policy/v1 PodDisruptionBudget"]
-            ),
-            (&json!("v1.2.3"), &json!("policy.PodDisruptionBudget"))
-        );
-        assert_eq!(
-            read["types"].as_object().unwrap().len(),
-            KINDS.len() + 1,
-            "no stranger"
-        );
+        assert_eq!(read["version"], "v1.2.3");
+        let budget = &read["kinds"]["policy/v1 PodDisruptionBudget"];
+        assert_eq!(budget, "policy.PodDisruptionBudget");
+        let count = read["types"].as_object().unwrap().len();
+        assert_eq!(count, KINDS.len() + 1, "no stranger");
         assert_eq!(
             read["types"][".Pod"],
             json!({ "fields": { "spec": { "type": "Spec" } }, "required": [] })
@@ -262,28 +230,16 @@ mod tests {
 
     #[test]
     fn what_is_missing_or_unknown_is_told_with_its_place() {
-        let mut types = schemas();
-        types.remove("Spec");
-        assert_eq!(
-            reduced(&types, "v1").unwrap_err().to_string(),
-            "no document has the type Spec"
-        );
-        let mut types = schemas();
-        types.remove("batch.Job");
-        assert!(
-            reduced(&types, "v1")
-                .unwrap_err()
-                .to_string()
-                .contains("the kind Job of the group \"batch\"")
-        );
-        let mut types = schemas();
-        types.insert(
-            "Spec".to_owned(),
-            json!({ "type": "object", "properties": { "a": { "type": "bytes" } } }),
-        );
-        assert_eq!(
-            format!("{:#}", reduced(&types, "v1").unwrap_err()),
-            "type Spec: field a: its type bytes is not known here"
-        );
+        let error = |name: &str, schema: Option<Value>| {
+            let mut types = schemas();
+            types.remove(name);
+            types.extend(schema.map(|schema| (name.to_owned(), schema)));
+            format!("{:#}", reduced(&types, "v1").unwrap_err())
+        };
+        assert_eq!(error("Spec", None), "no document has the type Spec");
+        assert!(error("batch.Job", None).contains("the kind Job of the group \"batch\""));
+        let bytes = json!({ "type": "object", "properties": { "a": { "type": "bytes" } } });
+        let unknown = "type Spec: field a: its type bytes is not known here";
+        assert_eq!(error("Spec", Some(bytes)), unknown);
     }
 }

@@ -1,7 +1,7 @@
 //! Reads what Cargo knows about the policies, so that `metadata.yml` need not repeat it.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Error, Result, anyhow, bail};
 
@@ -41,6 +41,15 @@ pub(crate) struct Package {
 }
 
 impl Workspace {
+    pub(crate) fn policy(&self, name: &str) -> Option<&Package> {
+        self.policies.iter().find(|policy| policy.name == name)
+    }
+
+    /// Returns a path relative to the root.
+    pub(crate) fn shown<'a>(&self, path: &'a Path) -> std::path::Display<'a> {
+        path.strip_prefix(&self.root).unwrap_or(path).display()
+    }
+
     /// Returns the policies among the packages that `cargo metadata` describes.
     ///
     /// # Errors
@@ -49,20 +58,13 @@ impl Workspace {
         let home = metadata.workspace_root.join("policies");
         let mut policies = Vec::new();
         for package in &metadata.packages {
-            let name = package
-                .name
-                .strip_prefix("quorate-")
-                .unwrap_or(&package.name)
-                .to_owned();
-            let Some(folder) = package
-                .manifest_path
-                .parent()
-                .filter(|folder| folder.parent() == Some(home.as_path()))
-            else {
+            let name = package.name.trim_start_matches("quorate-").to_owned();
+            let folder = package.manifest_path.parent();
+            let Some(folder) = folder.filter(|folder| folder.parent() == Some(&home)) else {
                 continue;
             };
             if folder.file_name() != Some(name.as_str()) {
-                bail!("package `{name}`: its folder `{folder}` must have its name");
+                bail!("package `{name}`: its directory `{folder}` must have its name");
             }
             let repository = package.repository.as_deref().unwrap_or_default();
             policies.push(Package {

@@ -1,5 +1,6 @@
 //! Finds other programs, and runs them for a limited time.
 
+use std::fmt;
 use std::fs::{self, File};
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
@@ -8,7 +9,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 /// The interval between two looks at a program: whether it has ended, or answers.
 const TICK: Duration = Duration::from_millis(20);
@@ -24,10 +25,8 @@ pub(crate) fn find(variable: &str, name: &str) -> Result<Option<PathBuf>> {
         })?;
         return Ok(Some(named));
     }
-    Ok(on_path(
-        std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()),
-        name,
-    ))
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    Ok(on_path(std::env::split_paths(&path), name))
 }
 
 fn on_path(folders: impl Iterator<Item = PathBuf>, name: &str) -> Option<PathBuf> {
@@ -38,11 +37,43 @@ fn on_path(folders: impl Iterator<Item = PathBuf>, name: &str) -> Option<PathBuf
         .find(|path| path.is_file())
 }
 
+/// Ends a task whose program is absent. This is only an error if the program is required.
+pub(crate) fn did_not_run(absent: &str, is_required: bool) -> Result<()> {
+    ensure!(!is_required, "{absent}");
+    println!("DID NOT RUN: {absent}");
+    Ok(())
+}
+
+/// Runs a program that writes to the terminal. `failure` is the error if it does not succeed.
+pub(crate) fn run(command: &mut Command, failure: &str) -> Result<()> {
+    let status = command.status().with_context(|| cannot_start(command))?;
+    ensure!(status.success(), "{failure}");
+    Ok(())
+}
+
+/// Returns the output of a program that must succeed, without the last line break.
+pub(crate) fn said(command: &mut Command) -> Result<String> {
+    let output = command.output().with_context(|| cannot_start(command))?;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success(), "{command:?} failed: {errors}");
+    Ok(String::from_utf8(output.stdout)?.trim_end().to_owned())
+}
+
+fn cannot_start(command: &Command) -> String {
+    format!("cannot start {}", command.get_program().display())
+}
+
 /// The output of a program that has ended.
 pub(crate) struct Output {
     pub(crate) success: bool,
     pub(crate) stdout: String,
     pub(crate) stderr: String,
+}
+
+impl fmt::Display for Output {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}{}", self.stdout, self.stderr)
+    }
 }
 
 /// Runs the command to its end, at most for `limit`. Its output goes through files in `folder`.
@@ -78,9 +109,7 @@ pub(crate) struct Running {
 impl Running {
     fn spawn(mut command: Command) -> Result<Self> {
         let name = command.get_program().display().to_string();
-        let child = command
-            .spawn()
-            .with_context(|| format!("cannot start {name}"))?;
+        let child = command.spawn().with_context(|| cannot_start(&command))?;
         Ok(Self {
             child,
             name,
@@ -123,12 +152,8 @@ impl Running {
                 return Ok(());
             }
             if start.elapsed() > limit {
-                bail!(
-                    "{} was not ready in {} s:\n{}",
-                    self.name,
-                    limit.as_secs(),
-                    self.said()
-                );
+                let (name, seconds) = (&self.name, limit.as_secs());
+                bail!("{name} was not ready in {seconds} s:\n{}", self.said());
             }
             thread::sleep(TICK);
         }

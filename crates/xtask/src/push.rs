@@ -1,11 +1,11 @@
 //! `push`: pushes the modules and the chart of target/dist to a registry, with `deploy/push.sh`.
 
-use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use fs_err as fs;
 use tempfile::TempDir;
 
 use crate::package::Workspace;
@@ -42,8 +42,7 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     )?;
     let pushed = push.all()?;
     let list = workspace.target.join("pushed.txt");
-    fs::write(&list, pushed.join("\n") + "\n")
-        .with_context(|| format!("cannot write {}", list.display()))?;
+    fs::write(&list, pushed.join("\n") + "\n")?;
     println!("{}", pushed.join("\n"));
     Ok(())
 }
@@ -130,7 +129,7 @@ impl<'a> Push<'a> {
         let shown = format!("{command:?}");
         let output = process::output(command, self.scratch.path(), LIMIT)?;
         if !output.success {
-            bail!("{shown} failed:\n{}{}", output.stdout, output.stderr);
+            bail!("{shown} failed:\n{output}");
         }
         Ok(output)
     }
@@ -146,12 +145,8 @@ impl<'a> Push<'a> {
         if self.plain_http {
             command.env("PLAIN_HTTP", "1");
         }
-        Ok(self
-            .said(command)?
-            .stdout
-            .lines()
-            .map(str::to_owned)
-            .collect())
+        let pushed = self.said(command)?.stdout;
+        Ok(pushed.lines().map(str::to_owned).collect())
     }
 }
 

@@ -37,24 +37,21 @@ pub(crate) fn run(args: &Args) -> Result<()> {
         process::find("HELM", "helm")?,
     );
     let mut absent = Vec::new();
-    if registry.is_none() {
-        absent.push("the registry: set REGISTRY_BIN, or put docker-registry on PATH");
-    }
-    if kwctl.is_none() {
-        absent.push("kwctl: set KWCTL, or put it on PATH");
-    }
-    if helm.is_none() {
-        absent.push("helm: set HELM, or put it on PATH");
-    }
-    for absent in &absent {
-        println!("ABSENT: {absent}");
-    }
-    if args.require && !absent.is_empty() {
-        bail!("a program is absent");
+    for (program, advice) in [
+        (
+            &registry,
+            "the registry: set REGISTRY_BIN, or put docker-registry on PATH",
+        ),
+        (&kwctl, "kwctl: set KWCTL, or put it on PATH"),
+        (&helm, "helm: set HELM, or put it on PATH"),
+    ] {
+        absent.extend(program.is_none().then(|| format!("\nABSENT: {advice}")));
     }
     let (Some(registry), Some(kwctl), Some(helm)) = (registry, kwctl, helm) else {
-        println!("DID NOT RUN");
-        return Ok(());
+        return process::did_not_run(
+            &format!("a program is absent{}", absent.concat()),
+            args.require,
+        );
     };
 
     let workspace = workspace::find()?;
@@ -63,16 +60,13 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     let address = format!("127.0.0.1:{port}");
     let config = folder.path().join("registry.yml");
     let store = folder.path().join("store");
-    fs::write(
-        &config,
-        json!({
-            "version": 0.1,
-            "log": { "level": "warn" },
-            "storage": { "filesystem": { "rootdirectory": store } },
-            "http": { "addr": address },
-        })
-        .to_string(),
-    )?;
+    let settings = json!({
+        "version": 0.1,
+        "log": { "level": "warn" },
+        "storage": { "filesystem": { "rootdirectory": store } },
+        "http": { "addr": address },
+    });
+    fs::write(&config, settings.to_string())?;
     let mut command = Command::new(&registry);
     command.arg("serve").arg(&config);
     let mut running = Running::start(command, &folder.path().join("registry.log"))?;
@@ -112,20 +106,13 @@ impl Trial<'_> {
     /// Compares the digest of each module in the registry, pulls the module and inspects it.
     fn modules(&self, pushed: &[String]) -> Result<()> {
         fs::create_dir_all(self.folder.join("home"))?;
-        for (policy, reference) in workspace::select(self.workspace, &[])?
-            .into_iter()
-            .zip(pushed)
-        {
+        for (policy, reference) in workspace::select(self.workspace, &[])?.iter().zip(pushed) {
             let (name, address) = (&policy.name, self.push.policy(&policy.name));
             let mut ask = self.at_home(self.push.kwctl("digest"));
             ask.arg(&address);
             let told = self.push.said(ask)?.stdout;
             // ADDRESS:TAG@DIGEST
-            let digest = |name: &str| {
-                name.trim()
-                    .split_once('@')
-                    .map(|(_, digest)| digest.to_owned())
-            };
+            let digest = |name: &str| Some(name.trim().split_once('@')?.1.to_owned());
             if digest(&told).is_none() || digest(&told) != digest(reference) {
                 bail!("{name}: pushed as {reference}, but the registry has {told}");
             }
@@ -183,10 +170,8 @@ impl Trial<'_> {
         pull.arg("--destination").arg(self.folder);
         self.push.said(pull)?;
         let name = dist::chart_file(&self.push.version);
-        let (wanted, pulled) = (
-            dist::digest(&self.push.folder.join(&name))?,
-            dist::digest(&self.folder.join(&name))?,
-        );
+        let wanted = dist::digest(&self.push.folder.join(&name))?;
+        let pulled = dist::digest(&self.folder.join(&name))?;
         if wanted != pulled {
             bail!("the chart: {wanted} was pushed, {pulled} was pulled");
         }

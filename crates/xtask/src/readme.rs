@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
+use fs_err as fs;
 use policy::Declaration;
 
 use crate::derived::{Derived, between};
@@ -24,8 +24,7 @@ pub(crate) struct Readme {
 /// Returns the README of a policy, with the tables of its findings and of its settings, and the command for kwctl.
 pub(crate) fn updated(policy: &Package) -> Result<Readme> {
     let name = format!("policies/{}/README.md", policy.name);
-    let text = fs::read_to_string(policy.folder.join("README.md"))
-        .with_context(|| format!("cannot read {name}"))?;
+    let text = fs::read_to_string(policy.folder.join("README.md"))?;
     let entry = settings::policy(&policy.name)?;
 
     let table = settings::table(settings::own(entry));
@@ -54,20 +53,15 @@ pub(crate) fn updated(policy: &Package) -> Result<Readme> {
 fn findings_table(entry: &policy::Entry, findings: &[Declaration]) -> String {
     let policy = entry.name;
     let mut table = "| finding | level | meaning |\n|---|---|---|\n".to_owned();
-    for Declaration {
-        code,
-        severity,
-        page,
-        ..
-    } in findings
-    {
-        let is_new = *severity != policy::Severity::Warning && (entry.is_new)(code);
+    for finding in findings {
+        let (code, severity) = (finding.code, finding.severity);
+        let is_new = severity != policy::Severity::Warning && (entry.is_new)(code);
         let new = if is_new {
             " ([new](../../docs/settings.md#new-errors): only warns in a cluster)"
         } else {
             ""
         };
-        let meaning = page.lines().next().unwrap_or_default();
+        let meaning = finding.page.lines().next().unwrap_or_default();
         // Writing to a String cannot fail.
         let _ = writeln!(
             table,

@@ -2,28 +2,23 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
+use fs_err as fs;
 
-use crate::derived::{COMMAND, Derived};
+use crate::derived::{COMMAND, Derived, whole};
 
 /// The folder with the files of former releases. Its README describes them.
 const FOLDER: &str = "test-data/released";
 
 /// Returns the file of the kit with the codes.
 pub(crate) fn derived(root: &Path) -> Result<Derived> {
-    let read = |name: &str| {
-        fs::read_to_string(root.join(name)).with_context(|| format!("cannot read {name}"))
-    };
+    let read = |name: &str| fs::read_to_string(root.join(name));
     let newest = read(&format!("{FOLDER}/newest"))?;
     let name = format!("{FOLDER}/{}/codes.txt", newest.trim());
     let wanted = source(newest.trim(), &name, &read(&name)?)?;
-    Ok(Derived {
-        file: root.join("crates/policy/src/released.rs"),
-        wanted: Some(wanted),
-    })
+    Ok(whole(root, "crates/policy/src/released.rs", wanted))
 }
 
 /// Returns the source with the codes of a list that has a line `POLICY/CODE` for each.

@@ -3,20 +3,21 @@
 //! The second build begins with nothing. It has a copy of the sources in another folder, and another home of Cargo.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 use cargo_metadata::Metadata;
+use fs_err as fs;
 use tempfile::TempDir;
 use walkdir::WalkDir;
 
+use crate::files::copy;
 use crate::modules::Build;
 use crate::package::Workspace;
 use crate::workspace::GUEST;
-use crate::{annotate, workspace};
+use crate::{annotate, process, workspace};
 
 /// The place of the second build. Its name has spaces, and differs in length and depth from that of a usual clone.
 const PLACE: &str = "another/place with/a longer name";
@@ -24,7 +25,7 @@ const PLACE: &str = "another/place with/a longer name";
 const SOURCES: &str = "sources";
 const HOME: &str = "home";
 
-/// Builds the modules in another folder with another home of Cargo. Fails if their bytes differ from target/policies.
+/// Builds the modules in another directory with another home of Cargo. Fails if their bytes differ from target/policies.
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// Leave the paths of the sources in the modules. This must fail, which shows that a difference is found
@@ -38,73 +39,46 @@ type Modules = BTreeMap<String, Vec<u8>>;
 pub(crate) fn run(args: &Args) -> Result<()> {
     let here = workspace::find()?;
     let shipped = shipped(&here)?;
-    let folder = TempDir::new().context("cannot make a temporary folder")?;
+    let folder = TempDir::new().context("cannot make a temporary directory")?;
     // Cargo uses the path without symbolic links.
     let root = fs::canonicalize(folder.path())?;
     let place = root.join(PLACE);
-    copied(&here, &place)?;
+    copy_sources(&here.root, &place.join(SOURCES))?;
+    copy_home(&Build::new(&here).resolved()?, &place.join(HOME))?;
 
     let started = Instant::now();
     let modules = built(&place, !args.unmapped)
-        .with_context(|| format!("in the copy of this folder in {}", place.display()))?;
-    println!(
-        "built {} modules in {}, in {} s",
-        modules.len(),
-        place.display(),
-        started.elapsed().as_secs()
-    );
+        .with_context(|| format!("in the copy of this directory in {}", place.display()))?;
+    let (count, seconds) = (modules.len(), started.elapsed().as_secs());
+    let there = place.display().to_string();
+    println!("built {count} modules in {there}, in {seconds} s");
 
-    let builds = [
-        ("target/policies".to_owned(), shipped),
-        (place.display().to_string(), modules),
-    ];
+    let builds = [("target/policies".to_owned(), shipped), (there, modules)];
     let mut wrong = differences(&builds);
     wrong.extend(leaks(&builds, &root));
     if !wrong.is_empty() {
         bail!("the same sources gave other bytes:\n{}", wrong.join("\n"));
     }
     for (name, bytes) in &builds[0].1 {
-        println!(
-            "  {name:<24}{} bytes, the same {} times",
-            bytes.len(),
-            builds.len()
-        );
+        println!("  {name:<24}{} bytes, the same 2 times", bytes.len());
     }
     Ok(())
 }
 
 /// Returns the modules that `cargo xtask modules` has written.
-fn shipped(workspace: &Workspace) -> Result<Modules> {
+pub(crate) fn shipped(workspace: &Workspace) -> Result<Modules> {
     let mut modules = Modules::new();
     for policy in workspace::select(workspace, &[])? {
         let file = workspace
             .target
-            .join("policies")
-            .join(format!("{}.wasm", policy.name));
-        let bytes = fs::read(&file)
-            .with_context(|| format!("cannot read {}; make modules builds it", file.display()))?;
+            .join(format!("policies/{}.wasm", policy.name));
+        let bytes = fs::read(file).context("a module is absent; make modules builds it")?;
         modules.insert(policy.name.clone(), bytes);
     }
     Ok(modules)
 }
 
-/// Copies the workspace, and the files that it needs from the home of Cargo.
-fn copied(here: &Workspace, place: &Path) -> Result<()> {
-    for file in files(&here.root)? {
-        copy(&here.root.join(&file), &place.join(SOURCES).join(&file))?;
-    }
-    copy_home(
-        &Build {
-            workspace: here,
-            home: None,
-            mapped: true,
-        }
-        .resolved()?,
-        &place.join(HOME),
-    )
-}
-
-/// Builds the modules of such a copy.
+/// Builds the modules in a place that has a copy of the sources, and of the home of Cargo.
 fn built(place: &Path, mapped: bool) -> Result<Modules> {
     let mut there = workspace::at(&place.join(SOURCES))?;
     there.target = place.join("target");
@@ -121,8 +95,8 @@ fn built(place: &Path, mapped: bool) -> Result<Modules> {
     Ok(modules)
 }
 
-/// Returns the files that git tracks or would track, as they are now.
-pub(crate) fn files(root: &Path) -> Result<Vec<PathBuf>> {
+/// Copies the files that git tracks or would track, as they are now.
+pub(crate) fn copy_sources(root: &Path, to: &Path) -> Result<()> {
     let mut git = Command::new("git");
     git.args([
         "ls-files",
@@ -130,34 +104,13 @@ pub(crate) fn files(root: &Path) -> Result<Vec<PathBuf>> {
         "--cached",
         "--others",
         "--exclude-standard",
-    ])
-    .current_dir(root);
-    let output = git
-        .output()
-        .context("cannot start git, which lists the files")?;
-    if !output.status.success() {
-        bail!(
-            "git cannot list the files: {}",
-            String::from_utf8_lossy(&output.stderr).trim_end()
-        );
-    }
-    let names = String::from_utf8(output.stdout).context("a file has a name that is not UTF-8")?;
-    let files: Vec<PathBuf> = names.split_terminator('\0').map(PathBuf::from).collect();
-    // git also lists files that are removed, but not committed yet.
-    Ok(files
-        .into_iter()
-        .filter(|file| root.join(file).is_file())
-        .collect())
-}
-
-pub(crate) fn copy(from: &Path, to: &Path) -> Result<()> {
-    let write = || {
-        if let Some(folder) = to.parent() {
-            fs::create_dir_all(folder)?;
+    ]);
+    for file in process::said(git.current_dir(root))?.split_terminator('\0') {
+        // git also lists files that are removed, but not committed yet.
+        if root.join(file).is_file() {
+            copy(&root.join(file), &to.join(file))?;
         }
-        fs::copy(from, to)
-    };
-    write().with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))?;
+    }
     Ok(())
 }
 
@@ -167,7 +120,7 @@ fn copy_home(resolved: &Metadata, to: &Path) -> Result<()> {
     let from = match std::env::var_os("CARGO_HOME").filter(|home| !home.is_empty()) {
         Some(home) => PathBuf::from(home),
         None => std::env::home_dir()
-            .context("there is no home folder, and so none of Cargo")?
+            .context("there is no home directory, and so none of Cargo")?
             .join(".cargo"),
     };
     for file in ["config.toml", "config"] {
@@ -175,25 +128,14 @@ fn copy_home(resolved: &Metadata, to: &Path) -> Result<()> {
             copy(&from.join(file), &to.join(file))?;
         }
     }
-    let packages: Vec<_> = resolved
-        .packages
-        .iter()
-        .map(|package| format!("{}-{}.crate", package.name, package.version))
-        .collect();
+    let packages = resolved.packages.iter();
+    let packages = Vec::from_iter(packages.map(|it| format!("{}-{}", it.name, it.version)));
     for folder in ["registry/index", "registry/cache"] {
         // If the folder does not exist, Cargo downloads everything.
-        for file in WalkDir::new(from.join(folder))
-            .into_iter()
-            .filter_map(Result::ok)
-        {
-            let is_package = file
-                .path()
-                .extension()
-                .is_some_and(|extension| extension == "crate");
-            let is_wanted = !is_package
-                || packages
-                    .iter()
-                    .any(|package| file.file_name() == package.as_str());
+        for file in WalkDir::new(from.join(folder)).into_iter().flatten() {
+            let name = file.file_name().to_string_lossy();
+            let package = name.strip_suffix(".crate");
+            let is_wanted = package.is_none_or(|name| packages.iter().any(|it| it == name));
             if file.file_type().is_file() && is_wanted {
                 copy(file.path(), &to.join(file.path().strip_prefix(&from)?))?;
             }
@@ -202,33 +144,23 @@ fn copy_home(resolved: &Metadata, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the differences between the first build and the others.
-fn differences(builds: &[(String, Modules)]) -> Vec<String> {
-    let Some(((first, modules), others)) = builds.split_first() else {
-        return Vec::new();
-    };
+/// Returns the differences between two builds.
+fn differences([(first, modules), (place, other)]: &[(String, Modules); 2]) -> Vec<String> {
     let mut wrong = Vec::new();
-    for (place, other) in others {
-        for name in modules.keys().filter(|name| !other.contains_key(*name)) {
-            wrong.push(format!("{name}: there is none in {place}"));
-        }
-        for (name, found) in other {
-            let Some(wanted) = modules.get(name) else {
+    for name in modules.keys().filter(|name| !other.contains_key(*name)) {
+        wrong.push(format!("{name}: there is none in {place}"));
+    }
+    for (name, found) in other {
+        match modules.get(name) {
+            None => wrong.push(format!(
+                "{name}: there is one in {place}, and none in {first}"
+            )),
+            Some(wanted) if wanted == found => {}
+            Some(wanted) => {
+                let at = wanted.iter().zip(found).take_while(|(a, b)| a == b).count();
+                let (wanted, found) = (wanted.len(), found.len());
                 wrong.push(format!(
-                    "{name}: there is one in {place}, and none in {first}"
-                ));
-                continue;
-            };
-            if wanted != found {
-                let at = wanted
-                    .iter()
-                    .zip(found)
-                    .take_while(|(wanted, found)| wanted == found)
-                    .count();
-                let sizes = (wanted.len(), found.len());
-                wrong.push(format!(
-                    "{name}: {} bytes in {first}, {} in {place}; they differ from byte {at} on",
-                    sizes.0, sizes.1
+                    "{name}: {wanted} bytes in {first}, {found} in {place}; they differ from byte {at} on"
                 ));
             }
         }
@@ -239,11 +171,7 @@ fn differences(builds: &[(String, Modules)]) -> Vec<String> {
 /// Returns the modules that contain the path of their build.
 fn leaks(builds: &[(String, Modules)], root: &Path) -> Vec<String> {
     let root = root.display().to_string();
-    let holds = |bytes: &[u8]| {
-        bytes
-            .windows(root.len())
-            .any(|window| window == root.as_bytes())
-    };
+    let holds = |bytes: &[u8]| String::from_utf8_lossy(bytes).contains(&root);
     let mut wrong = Vec::new();
     for (place, modules) in builds {
         for (name, _) in modules.iter().filter(|(_, bytes)| holds(bytes)) {
@@ -260,25 +188,14 @@ mod tests {
     use super::*;
 
     fn build(place: &str, modules: &[(&str, &str)]) -> (String, Modules) {
-        (
-            place.to_owned(),
-            modules
-                .iter()
-                .map(|(name, bytes)| ((*name).to_owned(), bytes.as_bytes().to_vec()))
-                .collect(),
-        )
+        let module = |&(name, bytes): &(&str, &str)| (name.into(), bytes.into());
+        (place.to_owned(), modules.iter().map(module).collect())
     }
 
     #[test]
     fn a_difference_is_told_with_its_place() {
         let shipped = build("here", &[("a", "same"), ("b", "left")]);
-        assert_eq!(
-            differences(&[
-                shipped.clone(),
-                build("there", &[("a", "same"), ("b", "left")])
-            ]),
-            [""; 0]
-        );
+        assert_eq!(differences(&[shipped.clone(), shipped.clone()]), [""; 0]);
         let wrong = differences(&[shipped, build("there", &[("a", "sane"), ("c", "")])]);
         assert_eq!(
             wrong,

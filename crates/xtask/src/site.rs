@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
+use fs_err as fs;
 use walkdir::WalkDir;
 
+use crate::files::{self, copy, write};
 use crate::{process, workspace};
 
 const README: &str = "README.md";
@@ -53,9 +54,8 @@ pub(crate) fn run(_: &Args) -> Result<()> {
         );
     };
     let (book, site) = (workspace.target.join("book"), workspace.target.join("site"));
-    for folder in [&book, &site].into_iter().filter(|folder| folder.exists()) {
-        fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
-    }
+    files::empty(&book)?;
+    files::empty(&site)?;
 
     let mut pages = pages(&workspace.root)?;
     let browser = workspace.target.join("page/index.html");
@@ -67,16 +67,11 @@ pub(crate) fn run(_: &Args) -> Result<()> {
             "the site will not have the page that runs Quorate in the browser: make page builds it"
         );
     }
-    write(
-        &book.join("book.toml"),
-        &format!("{CONFIGURATION}{}", redirects(&workspace.root, &pages)?),
-    )?;
-    write(&book.join("src/SUMMARY.md"), &summary(&pages)?)?;
+    let configuration = CONFIGURATION.to_owned() + &redirects(&workspace.root, &pages)?;
+    write(&book.join("book.toml"), configuration)?;
+    write(&book.join("src/SUMMARY.md"), summary(&pages)?)?;
     for (name, text) in &pages {
-        write(
-            &book.join("src").join(name),
-            &with_links(name, text, &pages),
-        )?;
+        write(&book.join("src").join(name), with_links(name, text, &pages))?;
     }
     for file in FILES {
         copy(&workspace.root.join(file), &book.join("src").join(file))?;
@@ -84,10 +79,7 @@ pub(crate) fn run(_: &Args) -> Result<()> {
 
     let mut command = Command::new(mdbook);
     command.args(["build", "--dest-dir"]).arg(&site).arg(&book);
-    ensure!(
-        command.status().context("cannot start mdbook")?.success(),
-        "mdbook built no site"
-    );
+    process::run(&mut command, "mdbook built no site")?;
     let dead = dead_links(&site)?;
     ensure!(
         dead.is_empty(),
@@ -102,18 +94,10 @@ pub(crate) fn run(_: &Args) -> Result<()> {
     Ok(())
 }
 
-fn write(file: &Path, text: &str) -> Result<()> {
-    let folder = file.parent().context("a file is in a folder")?;
-    fs::create_dir_all(folder)
-        .and_then(|()| fs::write(file, text))
-        .with_context(|| format!("cannot write {}", file.display()))
-}
-
-fn copy(from: &Path, to: &Path) -> Result<()> {
-    let folder = to.parent().context("a file is in a folder")?;
-    fs::create_dir_all(folder)?;
-    fs::copy(from, to).with_context(|| format!("cannot copy {}", from.display()))?;
-    Ok(())
+/// Returns the paths that the relative links in a text of a page lead to.
+fn linked(page: &str, text: &str) -> impl Iterator<Item = String> {
+    let links = text.split("](").skip(1);
+    links.filter_map(move |rest| path(page, rest.split([')', '#']).next()?))
 }
 
 /// Returns the README, and all pages that links lead to from there, by their paths.
@@ -123,15 +107,9 @@ fn pages(root: &Path) -> Result<BTreeMap<String, String>> {
         if pages.contains_key(&name) {
             continue;
         }
-        let text =
-            fs::read_to_string(root.join(&name)).with_context(|| format!("cannot read {name}"))?;
-        let linked = text
-            .split("](")
-            .skip(1)
-            .filter_map(|rest| path(&name, rest.split([')', '#']).next()?));
-        unread.extend(
-            linked.filter(|target| Path::new(target).extension().is_some_and(|end| end == "md")),
-        );
+        let text = fs::read_to_string(root.join(&name))?;
+        let is_page = |target: &String| Path::new(target).extension() == Some("md".as_ref());
+        unread.extend(linked(&name, &text).filter(is_page));
         pages.insert(name, text);
     }
     Ok(pages)
@@ -143,14 +121,9 @@ fn redirects(root: &Path, pages: &BTreeMap<String, String>) -> Result<String> {
     let mut lines = String::new();
     for entry in WalkDir::new(root.join("docs")).sort_by_file_name() {
         let file = entry?.into_path();
-        let name = file
-            .strip_prefix(root)?
-            .to_str()
-            .context("a page has an unreadable name")?;
-        let Some(page) = name
-            .strip_suffix(".md")
-            .filter(|_| !pages.contains_key(name))
-        else {
+        let name = files::utf8(file.strip_prefix(root)?)?;
+        let page = name.strip_suffix(".md");
+        let Some(page) = page.filter(|_| !pages.contains_key(name)) else {
             continue;
         };
         let text = fs::read_to_string(&file)?;
@@ -219,11 +192,7 @@ fn summary(pages: &BTreeMap<String, String>) -> Result<String> {
         {
             write!(summary, "\n# {heading}\n\n")?;
         }
-        let linked = line
-            .split("](")
-            .skip(1)
-            .filter_map(|rest| path(README, rest.split([')', '#']).next()?));
-        for page in linked {
+        for page in linked(README, line) {
             add(&page, 0, pages, &mut listed, &mut summary)?;
         }
     }
@@ -269,10 +238,7 @@ fn dead_links(site: &Path) -> Result<Vec<String>> {
     let mut texts: BTreeMap<PathBuf, String> = BTreeMap::new();
     for entry in WalkDir::new(site) {
         let path = entry?.into_path();
-        if path
-            .extension()
-            .is_some_and(|extension| extension == "html")
-        {
+        if path.extension().is_some_and(|end| end == "html") {
             texts.insert(path.clone(), fs::read_to_string(&path)?);
         }
     }
@@ -280,11 +246,8 @@ fn dead_links(site: &Path) -> Result<Vec<String>> {
     let mut dead = BTreeSet::new();
     for (page, text) in &texts {
         let name = page.strip_prefix(site)?.display().to_string();
-        for link in text
-            .split("href=\"")
-            .skip(1)
-            .filter_map(|rest| rest.split('"').next())
-        {
+        let links = text.split("href=\"").skip(1);
+        for link in links.filter_map(|rest| rest.split('"').next()) {
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target = match path(&name, file) {
                 Some(file) => site.join(file),

@@ -3,14 +3,14 @@
 //! The root Cargo.toml sets the version, and `cargo xtask generate` copies it to other files. This command checks these
 //! copies. It also checks CHANGELOG.md and the tag of a release, which are written by hand.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
+use fs_err as fs;
 use serde_json::Value;
 
 use crate::package::Workspace;
-use crate::{changelog, workspace};
+use crate::{changelog, files, workspace};
 
 /// Fails if the files do not name the same version: the packages, the files for Artifact Hub and Helm, the manifests
 /// and CHANGELOG.md.
@@ -59,44 +59,33 @@ fn packages(version: &str) -> Result<Vec<String>> {
 
 /// Returns the places in derived files that name another version.
 fn derived(workspace: &Workspace, version: &str) -> Result<Vec<String>> {
-    let mut said = Vec::new();
+    let mut wrong = Vec::new();
+    let mut check = |file: &str, field: &str, pointer: &str, wanted: &str| {
+        let objects = files::objects(file, &fs::read_to_string(workspace.root.join(file))?)?;
+        ensure!(!objects.is_empty(), "{file} is empty");
+        let said = objects.iter().map(|object| text(object, pointer));
+        for said in said.filter(|said| said != wanted) {
+            wrong.push(format!("{file}: {field} is {said}, not {wanted}"));
+        }
+        Ok(())
+    };
     let chart = "deploy/helm/quorate/Chart.yaml";
-    for object in documents(&workspace.root, Path::new(chart))? {
-        for key in ["version", "appVersion"] {
-            said.push((
-                format!("{chart}: {key}"),
-                text(&object, &format!("/{key}")),
-                version.to_owned(),
-            ));
-        }
-    }
+    check(chart, "version", "/version", version)?;
+    check(chart, "appVersion", "/appVersion", version)?;
     for policy in &workspace.policies {
-        let name = &policy.name;
+        let (name, image) = (&policy.name, format!("{}:v{version}", policy.image()?));
         let file = format!("artifacthub/{name}/artifacthub-pkg.yml");
-        for object in documents(&workspace.root, Path::new(&file))? {
-            said.push((
-                format!("{file}: version"),
-                text(&object, "/version"),
-                version.to_owned(),
-            ));
-            let image = text(&object, "/containersImages/0/image");
-            said.push((
-                format!("{file}: image"),
-                image,
-                format!("{}:v{version}", policy.image()?),
-            ));
-        }
+        check(&file, "version", "/version", version)?;
+        check(&file, "image", "/containersImages/0/image", &image)?;
         let file = format!("deploy/manifests/{name}.yaml");
-        for object in documents(&workspace.root, Path::new(&file))? {
-            let module = text(&object, "/spec/module");
-            let wanted = format!("registry://{}:v{version}", policy.image()?);
-            said.push((format!("{file}: module"), module, wanted));
-        }
+        check(
+            &file,
+            "module",
+            "/spec/module",
+            &format!("registry://{image}"),
+        )?;
     }
-    let others = said.into_iter().filter(|(_, said, wanted)| said != wanted);
-    Ok(others
-        .map(|(place, said, wanted)| format!("{place} is {said}, not {wanted}"))
-        .collect())
+    Ok(wrong)
 }
 
 fn text(object: &Value, pointer: &str) -> String {
@@ -107,43 +96,15 @@ fn text(object: &Value, pointer: &str) -> String {
     }
 }
 
-fn documents(root: &Path, file: &Path) -> Result<Vec<Value>> {
-    let path: PathBuf = root.join(file);
-    let name = file.display().to_string();
-    let bytes = fs::read(path).with_context(|| format!("cannot read {name}"))?;
-    let parsed = manifest::parse(&name, &bytes);
-    if let Some(problem) = parsed.problems.first() {
-        bail!(
-            "{name}:{}:{}: {}",
-            problem.line,
-            problem.column,
-            problem.message
-        );
-    }
-    if parsed.documents.is_empty() {
-        bail!("{name} is empty");
-    }
-    Ok(parsed
-        .documents
-        .into_iter()
-        .map(|document| document.value)
-        .collect())
-}
-
 /// Returns the differences between the version and those in CHANGELOG.md and in the tag.
 fn history(root: &Path, version: &str, tag: Option<&str>) -> Result<Vec<String>> {
-    let text = fs::read_to_string(root.join("CHANGELOG.md")).context("cannot read CHANGELOG.md")?;
+    let text = fs::read_to_string(root.join("CHANGELOG.md"))?;
     let section = changelog::section(&text, version)?;
     let mut wrong = Vec::new();
     let newest = text.split("\n## ").nth(1).unwrap_or_default();
-    if !newest
-        .strip_prefix(version)
-        .is_some_and(|rest| rest.starts_with(' '))
-    {
-        wrong.push(format!(
-            "CHANGELOG.md has `## {}` on top",
-            newest.lines().next().unwrap_or_default()
-        ));
+    let newest = newest.lines().next().unwrap_or_default();
+    if !newest.starts_with(&format!("{version} ")) {
+        wrong.push(format!("CHANGELOG.md has `## {newest}` on top"));
     }
     if let Some(tag) = tag {
         if tag != format!("v{version}") {

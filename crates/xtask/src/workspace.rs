@@ -46,24 +46,10 @@ pub(crate) fn select<'a>(workspace: &'a Workspace, names: &[String]) -> Result<V
         }
         return Ok(workspace.policies.iter().collect());
     }
-    names
-        .iter()
-        .map(|name| {
-            workspace
-                .policies
-                .iter()
-                .find(|policy| policy.name == *name)
-                .with_context(|| {
-                    let known: Vec<_> = workspace
-                        .policies
-                        .iter()
-                        .map(|policy| policy.name.as_str())
-                        .collect();
-                    format!(
-                        "there is no policy `{name}`; there are: {}",
-                        known.join(", ")
-                    )
-                })
-        })
-        .collect()
+    let select = |name: &String| {
+        let known = Vec::from_iter(workspace.policies.iter().map(|it| &*it.name)).join(", ");
+        let unknown = format!("there is no policy `{name}`; there are: {known}");
+        workspace.policy(name).context(unknown)
+    };
+    names.iter().map(select).collect()
 }

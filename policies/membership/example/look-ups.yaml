@@ -1,4 +1,4 @@
-# The look-ups for request.json, for kwctl to replay. Written by cargo xtask generate from ../README.md.
+# The lookups for request.json, for kwctl to replay. Written by cargo xtask generate from ../README.md.
 - request: |
     !KubernetesGetResource
     api_version: v1

@@ -1,10 +1,10 @@
 //! Derives the parts of the Helm chart that depend on the policies.
 
 use std::fmt::Write as _;
-use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use fs_err as fs;
 use serde_json::{Map, json};
 
 use super::facts::{Policy, rules};
@@ -103,7 +103,7 @@ fn versioned(text: &str, version: &str) -> Result<String> {
 /// Returns the table for the chart's README, with the variants, look-ups and settings of each policy.
 fn table(policies: &[Policy]) -> Result<String> {
     let mut table =
-        "| policy | severity | variants | look-ups | own settings |\n|---|---|---|---|---|\n"
+        "| policy | severity | variants | lookups | own settings |\n|---|---|---|---|---|\n"
             .to_owned();
     for policy in policies {
         let variants = if policy.metadata.mutating {

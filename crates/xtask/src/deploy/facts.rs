@@ -84,11 +84,8 @@ impl Policy {
 
     /// Returns an annotation that `metadata.yml` must have.
     fn annotation(&self, key: &str) -> Result<&str> {
-        let annotations = self.metadata.annotations.as_ref();
-        annotations
-            .and_then(|annotations| annotations.get(key))
-            .map(String::as_str)
-            .with_context(|| format!("policies/{}/metadata.yml: {key} is missing", self.name))
+        let value = self.metadata.annotation(key);
+        value.with_context(|| format!("policies/{}/metadata.yml: {key} is missing", self.name))
     }
 
     pub(super) fn severity(&self) -> Result<&str> {
@@ -102,11 +99,8 @@ impl Policy {
     /// Returns the kinds that the policy looks up, as a custom resource names them.
     pub(super) fn look_ups(&self) -> Value {
         let kind = |kind: &ContextAwareResource| json!({ "apiVersion": kind.api_version, "kind": kind.kind });
-        self.metadata
-            .context_aware_resources
-            .iter()
-            .map(kind)
-            .collect()
+        let kinds = self.metadata.context_aware_resources.iter();
+        kinds.map(kind).collect()
     }
 
     /// Returns the permissions for the policy's look-ups: the verbs by API group and resource.
@@ -115,20 +109,13 @@ impl Policy {
     /// `callback_handler/kubernetes/client.rs` and `reflector.rs`).
     pub(super) fn grants(&self) -> Result<Grants> {
         let asks = |capability: &str| {
-            self.metadata
-                .host_capabilities
-                .iter()
-                .flatten()
-                .any(|own| own.starts_with(capability) || own.ends_with('*'))
+            let mut all = self.metadata.host_capabilities.iter().flatten();
+            all.any(|own| own.starts_with(capability) || own.ends_with('*'))
         };
-        let (gets, lists) = (
-            asks("kubernetes/get_resource"),
-            asks("kubernetes/list_resources_"),
-        );
-        let resources = self.metadata.rules.iter().flat_map(|rule| &rule.resources);
-        let judges_scales = resources
-            .into_iter()
-            .any(|resource| resource.ends_with("/scale"));
+        let gets = asks("kubernetes/get_resource");
+        let lists = asks("kubernetes/list_resources_");
+        let mut resources = self.metadata.rules.iter().flat_map(|rule| &rule.resources);
+        let judges_scales = resources.any(|resource| resource.ends_with("/scale"));
         let built_in = Resources::built_in();
         let mut grants = Grants::new();
         for ContextAwareResource { api_version, kind } in &self.metadata.context_aware_resources {
@@ -157,17 +144,12 @@ impl Policy {
             let resource = built_in.served(api_version, kind);
             let resource = resource
                 .with_context(|| format!("{file}: Kubernetes serves no {api_version} {kind}"))?;
-            grants.insert(
-                (resource.group.into_owned(), resource.plural.into_owned()),
-                verbs,
-            );
+            let key = (resource.group.into_owned(), resource.plural.into_owned());
+            grants.insert(key, verbs);
         }
         // The host answers `can_i` with a SubjectAccessReview.
         if asks("kubernetes/can_i") {
-            let reviews = (
-                "authorization.k8s.io".to_owned(),
-                "subjectaccessreviews".to_owned(),
-            );
+            let reviews = ("authorization.k8s.io".into(), "subjectaccessreviews".into());
             grants.insert(reviews, BTreeSet::from(["create"]));
         }
         Ok(grants)

@@ -1,14 +1,14 @@
 //! Writes plain manifests, for installations without Helm. They are the objects that the chart renders if only `preset` is set.
 
-use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use policy::settings::Preset;
 use serde_json::{Value, json};
 
 use super::facts::{Grants, Policy, TIMEOUT, all_grants, rules, suffix};
 use crate::derived::{COMMAND, Derived, whole};
+use crate::files::entries;
 use crate::package::Package;
 use crate::yaml;
 
@@ -27,7 +27,7 @@ pub(super) fn derived(root: &Path, policies: &[Policy], preset: Preset) -> Resul
 
     let version = policies.first().map_or("", |policy| &policy.version);
     let role = role(GRANTS, version, &all_grants(policies)?);
-    let mut files = vec![file(GRANTS, "The permissions for look-ups", &role)?];
+    let mut files = vec![file(GRANTS, "The permissions for lookups", &role)?];
 
     let effect = match preset {
         Preset::Default => "Denies nothing until `mode` is protect",
@@ -38,10 +38,7 @@ pub(super) fn derived(root: &Path, policies: &[Policy], preset: Preset) -> Resul
     }
 
     // The file of a policy that no longer exists would still be installed.
-    for entry in fs::read_dir(root.join(&folder)).into_iter().flatten() {
-        let file = entry
-            .with_context(|| format!("cannot list {folder}"))?
-            .path();
+    for file in entries(&root.join(&folder))? {
         let is_manifest = file.extension().is_some_and(|end| end == "yaml");
         if is_manifest && files.iter().all(|known| known.file != file) {
             files.push(Derived { file, wanted: None });

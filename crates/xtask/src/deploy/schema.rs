@@ -57,13 +57,8 @@ pub(super) fn with_policies(schema: &str, policies: &[Policy]) -> Result<String>
 /// Returns the schema of `quorate.yaml`. `chart` is the schema of the chart, which has the definition of a selector.
 pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
     let chart: Value = serde_json::from_str(chart).context("values.schema.json cannot be read")?;
-    let settings = policies.iter().map(|policy| {
-        (
-            policy.name.clone(),
-            object((policy.entry.settings)(), settings::schema),
-        )
-    });
-    let settings: Map<String, Value> = settings.collect();
+    let of = |policy: &Policy| object((policy.entry.settings)(), settings::schema);
+    let settings = Map::from_iter(policies.iter().map(|it| (it.name.clone(), of(it))));
     let text = |description: &str| json!({ "type": "string", "description": description });
     let suppression = json!({
         "type": "object",
@@ -75,7 +70,7 @@ pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
             "namespace": text("A pattern for the namespace of the object."),
             "name": text("A pattern for the name of the object."),
             "container": text("A pattern for the name of the container."),
-            "path": text("A pattern for the file or its folder."),
+            "path": text("A pattern for the file or its directory."),
             "reason": text("Why you accept the finding."),
             "until": { "type": "string", "format": "date", "description": "The last day on which the suppression counts." },
         },
@@ -87,10 +82,10 @@ pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
         "properties": {
             "name": text("The name of the release."),
             "namespace": text("Its namespace."),
-            "chart": text("The folder of the chart, or its name in the repository."),
+            "chart": text("The directory of the chart, or its name in the repository."),
             "repository": text("The address of the chart repository."),
             "version": text("The version of the chart."),
-            "values": { "type": "array", "items": text("A file with values, relative to quorate.yaml.") },
+            "values": { "type": "array", "items": text("A values file, relative to quorate.yaml.") },
             "environment": text("The environment that the release belongs to."),
         },
     });
@@ -105,7 +100,7 @@ pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
             "scope": { "enum": ["stateful", "all"], "description": "The workloads to check." },
             "failOn": { "enum": ["error", "warning"], "description": "The lowest level that makes the exit code 1." },
             "requireJudged": { "type": "boolean", "description": "Whether the exit code is 2 if a stateful system is skipped." },
-            "exclude": { "type": "array", "items": text("A file or folder that is not checked.") },
+            "exclude": { "type": "array", "items": text("A file or directory that is not checked.") },
             "settings": { "type": "object", "additionalProperties": false, "properties": settings },
             "levels": {
                 "type": "object",
@@ -128,7 +123,7 @@ pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
             "facts": { "type": "array", "items": stated_fact(), "description": "Facts about systems that the manifests do not show. Only the map uses them." },
             "baseline": text("The file with the findings that a repository had when it began, relative to quorate.yaml."),
             "apiVersions": { "type": "array", "items": { "type": "string" }, "description": "The API versions that charts may ask for, besides those of Kubernetes." },
-            "chartsFolder": text("The folder with packed charts, relative to quorate.yaml."),
+            "chartsFolder": text("The directory with packed charts, relative to quorate.yaml."),
             "releases": { "type": "array", "items": release, "description": "Releases that no manifest declares." },
         },
     });

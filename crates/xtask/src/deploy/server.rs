@@ -3,16 +3,16 @@
 //! The server accepts only absolute paths, which a file in a repository cannot have. So
 //! `deploy/policy-server/policies.yml` has a placeholder, and `cargo xtask policies-yml` replaces it.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
+use fs_err as fs;
 use policy::settings::Preset;
 use serde_json::{Map, json};
 
 use super::facts::{PRESETS, Policy, TIMEOUT, suffix};
 use crate::derived::{COMMAND, Derived, whole};
-use crate::{workspace, yaml};
+use crate::{files, workspace, yaml};
 
 /// The folder of the files with the placeholder.
 const TEMPLATES: &str = "deploy/policy-server";
@@ -23,49 +23,33 @@ const MODULES: &str = "@MODULES@";
 /// deploy/policy-server with the absolute paths of the modules.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The folder of the annotated modules. By default, it is target/policies. The files are written there, too
+    /// The directory of the annotated modules. By default, it is target/policies. The files are written there, too
     #[arg(long, value_name = "DIR")]
     modules: Option<PathBuf>,
 }
 
 pub(crate) fn run(args: &Args) -> Result<()> {
     let workspace = workspace::find()?;
-    let modules = args
-        .modules
-        .clone()
-        .unwrap_or_else(|| workspace.target.join("policies"));
-    let modules = fs::canonicalize(&modules)
-        .with_context(|| format!("cannot read {}; make modules builds it", modules.display()))?;
-    let absent: Vec<_> = workspace
-        .policies
-        .iter()
-        .filter(|policy| !modules.join(format!("{}.wasm", policy.name)).is_file())
-        .map(|policy| policy.name.as_str())
-        .collect();
-    if !absent.is_empty() {
-        bail!(
-            "{} has no module of {}; make modules builds it",
-            modules.display(),
-            absent.join(", ")
-        );
-    }
-    let folder = modules
-        .to_str()
-        .with_context(|| format!("{} is not UTF-8", modules.display()))?;
+    let default = workspace.target.join("policies");
+    let modules = fs::canonicalize(args.modules.as_ref().unwrap_or(&default))
+        .context("there are no modules; make modules builds them")?;
+    let mut absent = Vec::from_iter(workspace.policies.iter().map(|policy| &*policy.name));
+    absent.retain(|name| !modules.join(format!("{name}.wasm")).is_file());
+    let (folder, absent) = (files::utf8(&modules)?, absent.join(", "));
+    ensure!(
+        absent.is_empty(),
+        "{folder} has no module of {absent}; make modules builds it"
+    );
     for name in PRESETS.map(file_name) {
-        let template = fs::read_to_string(workspace.root.join(TEMPLATES).join(&name))
-            .with_context(|| format!("cannot read {TEMPLATES}/{name}"))?;
-        let text = format!(
-            "# Written from {TEMPLATES}/{name}.\n{}",
-            filled(&template, folder)
-        );
+        let template = fs::read_to_string(workspace.root.join(TEMPLATES).join(&name))?;
+        let text = format!("# Written from {TEMPLATES}/{name}.\n") + &filled(&template, folder);
         let file = modules.join(name);
         // An unchanged file keeps its time, so that nothing is rebuilt because of it.
         if fs::read_to_string(&file).is_ok_and(|present| present == text) {
             println!("{} is there already", file.display());
             continue;
         }
-        fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
+        fs::write(&file, text)?;
         println!("wrote {}", file.display());
     }
     Ok(())

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use cluster::Resources;
+use fs_err as fs;
 use policy::{Entry, Target};
 
 use super::Metadata;
@@ -24,18 +24,14 @@ pub(crate) fn metadata(
     annotations: &BTreeMap<String, String>,
 ) -> Result<Metadata> {
     let name = format!("policies/{}/metadata.yml", policy.name);
-    Ok(Metadata::from_yaml(
-        &name,
-        file(policy)?.as_bytes(),
-        annotations,
-    )?)
+    let text = file(policy)?;
+    Ok(Metadata::from_yaml(&name, text.as_bytes(), annotations)?)
 }
 
 /// Returns the `metadata.yml` of a policy with that part written anew. Policies of earlier releases have no such part.
 pub(crate) fn file(policy: &Package) -> Result<String> {
     let name = format!("policies/{}/metadata.yml", policy.name);
-    let text = fs::read_to_string(policy.folder.join("metadata.yml"))
-        .with_context(|| format!("cannot read {name}"))?;
+    let text = fs::read_to_string(policy.folder.join("metadata.yml"))?;
     if !text.contains(MARKS.0) {
         return Ok(text);
     }
@@ -47,10 +43,7 @@ fn part(policy: &Entry) -> Result<String> {
     // A subresource needs its own rule: the audit scanner cannot list it, and skips rules without CREATE.
     let rule_of = |target: &Target| {
         let served = resources.equivalents(target.group, "v1", target.kind);
-        let mut versions: Vec<String> = served
-            .iter()
-            .map(|resource| resource.version.to_string())
-            .collect();
+        let mut versions = Vec::from_iter(served.iter().map(|it| it.version.to_string()));
         versions.sort();
         (
             target.group,
@@ -60,42 +53,20 @@ fn part(policy: &Entry) -> Result<String> {
         )
     };
     let mut text = "rules:\n".to_owned();
-    for targets in policy
-        .targets
-        .chunk_by(|one, next| rule_of(one) == rule_of(next))
-    {
+    for targets in policy.targets.chunk_by(|a, b| rule_of(a) == rule_of(b)) {
         let (group, versions, subresource, operations) = rule_of(&targets[0]);
-        let below = subresource
-            .map(|name| format!("/{name}"))
-            .unwrap_or_default();
-        let names: Vec<_> = targets
-            .iter()
-            .map(|target| format!("{}{below}", target.resource))
-            .collect();
-        let operations: Vec<_> = operations
-            .iter()
-            .map(|operation| operation.as_str())
-            .collect();
-        writeln!(
-            text,
-            "- apiGroups: [{}]",
-            if group.is_empty() { "\"\"" } else { group }
-        )?;
+        let group = if group.is_empty() { "\"\"" } else { group };
+        let below = subresource.map_or(String::new(), |name| format!("/{name}"));
+        let names = Vec::from_iter(targets.iter().map(|it| format!("{}{below}", it.resource)));
+        let operations = Vec::from_iter(operations.iter().map(|operation| operation.as_str()));
+        writeln!(text, "- apiGroups: [{group}]")?;
         writeln!(text, "  apiVersions: [{}]", versions.join(", "))?;
         writeln!(text, "  resources: [{}]", names.join(", "))?;
         writeln!(text, "  operations: [{}]", operations.join(", "))?;
     }
-    let kinds: Vec<_> = policy
-        .targets
-        .iter()
-        .filter(|it| it.subresource.is_none())
-        .map(|it| it.kind)
-        .collect();
-    writeln!(
-        text,
-        "mutating: {}\nannotations:\n  io.artifacthub.resources: {}",
-        policy.mutates,
-        kinds.join(", ")
-    )?;
+    let whole = policy.targets.iter().filter(|it| it.subresource.is_none());
+    let kinds = Vec::from_iter(whole.map(|target| target.kind)).join(", ");
+    writeln!(text, "mutating: {}", policy.mutates)?;
+    writeln!(text, "annotations:\n  io.artifacthub.resources: {kinds}")?;
     Ok(text)
 }

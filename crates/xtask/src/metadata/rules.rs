@@ -14,17 +14,11 @@ impl Metadata {
     /// (`pkg/apis/admissionregistration/validation/validation.go`). Only there, some depend on the order of a list.
     pub(crate) fn check(&self) -> Result<(), Problem> {
         if self.execution_mode != ExecutionMode::KubewardenWapc {
-            return Err(Problem::new(
-                "/executionMode",
-                "must be kubewarden-wapc, or absent",
-            ));
+            let reason = "must be kubewarden-wapc, or absent";
+            return Err(Problem::new("/executionMode", reason));
         }
-        let severity = self
-            .annotations
-            .as_ref()
-            .and_then(|annotations| annotations.get(SEVERITY));
-        if let Some(severity) = severity.filter(|severity| !SEVERITIES.contains(&severity.as_str()))
-        {
+        let severity = self.annotation(SEVERITY);
+        if let Some(severity) = severity.filter(|severity| !SEVERITIES.contains(severity)) {
             let reason = format!("must be one of {}, not `{severity}`", SEVERITIES.join(", "));
             return Err(Problem::new(format!("/annotations/{SEVERITY}"), reason));
         }
@@ -48,22 +42,14 @@ fn check_entries(key: &str, entries: &[String]) -> Result<(), String> {
     if entries.is_empty() || key != "apiGroups" && entries.iter().any(String::is_empty) {
         return Err("must not be empty".to_owned());
     }
-    if key == "operations"
-        && let Some(unknown) = entries
-            .iter()
-            .find(|entry| !OPERATIONS.contains(&entry.as_str()))
-    {
-        return Err(format!(
-            "must be one of {}, not `{unknown}`",
-            OPERATIONS.join(", ")
-        ));
+    let unknown = entries.iter().find(|it| !OPERATIONS.contains(&it.as_str()));
+    if let Some(unknown) = unknown.filter(|_| key == "operations") {
+        let known = OPERATIONS.join(", ");
+        return Err(format!("must be one of {known}, not `{unknown}`"));
     }
     for (index, entry) in entries.iter().enumerate() {
-        let mut others = entries
-            .iter()
-            .enumerate()
-            .filter(|(other, _)| *other != index);
-        if let Some((_, wider)) = others.find(|(_, other)| covers(other, entry)) {
+        let mut others = entries[..index].iter().chain(&entries[index + 1..]);
+        if let Some(wider) = others.find(|other| covers(other, entry)) {
             return Err(format!("`{wider}` covers `{entry}`: keep one of them"));
         }
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 use serde_path_to_error::Segment;
+use workload::path::escape;
 
 use super::Metadata;
 use super::error::{Error, Problem};
@@ -20,18 +21,11 @@ impl Metadata {
         text: &[u8],
         derived: &BTreeMap<String, String>,
     ) -> Result<Self, Error> {
-        let parsed = manifest::parse(file, text);
-        if let Some(problem) = parsed.problems.first() {
-            return Err(Error::Metadata(format!(
-                "{file}:{}:{}: {}",
-                problem.line, problem.column, problem.message
-            )));
-        }
-        let [document] = parsed.documents.as_slice() else {
-            return Err(Error::Metadata(format!(
-                "{file}: must be one YAML document, not {}",
-                parsed.documents.len()
-            )));
+        let documents = manifest::parse(file, text).checked(file);
+        let documents = documents.map_err(Error::Metadata)?;
+        let [document] = documents.as_slice() else {
+            let message = format!("{file}: must be one YAML document, not {}", documents.len());
+            return Err(Error::Metadata(message));
         };
         from_value(&document.value, derived).map_err(|problem| {
             let at = document.locate(&problem.field);
@@ -68,7 +62,7 @@ fn from_value(document: &Value, derived: &BTreeMap<String, String>) -> Result<Me
 fn pointer(path: &serde_path_to_error::Path) -> String {
     path.iter()
         .map(|segment| match segment {
-            Segment::Map { key } => format!("/{}", escaped(key)),
+            Segment::Map { key } => format!("/{}", escape(key)),
             Segment::Seq { index } => format!("/{index}"),
             Segment::Enum { .. } | Segment::Unknown => String::new(),
         })
@@ -80,14 +74,10 @@ fn pointer_to_key(path: &serde_ignored::Path<'_>) -> String {
     use serde_ignored::Path;
     match path {
         Path::Root => String::new(),
-        Path::Map { parent, key } => format!("{}/{}", pointer_to_key(parent), escaped(key)),
+        Path::Map { parent, key } => format!("{}/{}", pointer_to_key(parent), escape(key)),
         Path::Seq { parent, index } => format!("{}/{index}", pointer_to_key(parent)),
         Path::Some { parent }
         | Path::NewtypeStruct { parent }
         | Path::NewtypeVariant { parent } => pointer_to_key(parent),
     }
-}
-
-fn escaped(key: &str) -> String {
-    key.replace('~', "~0").replace('/', "~1")
 }

@@ -3,12 +3,10 @@
 #![expect(clippy::unwrap_used, reason = "this is how a test fails")]
 
 use std::fs;
-use std::path::Path;
 
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
-use crate::support::{command, folder, told};
+use crate::support::{Folder, command, has, told};
 
 const METADATA: &str = "rules: []\nmutating: false\nannotations:\n  io.artifacthub.resources: StatefulSet\n  \
                         io.artifacthub.displayName: Odd replicas\n  io.artifacthub.keywords: quorum, members\n  \
@@ -21,127 +19,82 @@ const CHART: &str = "apiVersion: v2\nversion: 0.0.0\nappVersion: 0.0.0\n";
 const VALUES: &str = "mode: monitor\npolicies:\n  # policies:begin\n  # policies:end\n";
 const PACKAGE: &str = "artifacthub/odd-replicas/artifacthub-pkg.yml";
 
-fn workspace(readme: &str, description: &str, metadata: &str) -> TempDir {
-    let manifest = format!(
-        "[package]\nname = \"odd-replicas\"\nversion = \"0.1.0\"\nedition = \"2024\"\ndescription = \"{description}\"\n\
-         license = \"MIT\"\nrepository = \"https://github.com/owner/name\"\n"
-    );
-    folder([
-        (
-            "Cargo.toml",
-            "[workspace]\nmembers = [\"policies/*\"]\nresolver = \"3\"\n",
-        ),
-        ("policies/odd-replicas/Cargo.toml", &manifest),
-        ("policies/odd-replicas/src/lib.rs", ""),
+fn workspace(metadata: &str) -> Folder {
+    let folder = Folder::workspace("odd-replicas", "0.1.0");
+    let permissions = "<!-- permissions -->\n<!-- /permissions -->\n";
+    let schema = r#"{ "definitions": { "settings.old": {}, "text": {} } }"#;
+    let codes = "odd-replicas/even-members\n";
+    for (file, text) in [
         ("policies/odd-replicas/metadata.yml", metadata),
         ("policies/odd-replicas/README.md", POLICY),
         ("docs/settings.md", SETTINGS),
-        (
-            "docs/install.md",
-            "<!-- permissions -->\n<!-- /permissions -->\n",
-        ),
+        ("docs/install.md", permissions),
         ("CHANGELOG.md", CHANGELOG),
         ("deploy/helm/quorate/Chart.yaml", CHART),
         ("deploy/helm/quorate/values.yaml", VALUES),
-        (
-            "deploy/helm/quorate/values.schema.json",
-            "{ \"definitions\": { \"settings.old\": {}, \"text\": {} } }",
-        ),
+        ("deploy/helm/quorate/values.schema.json", schema),
         ("deploy/helm/quorate/README.md", README),
-        ("README.md", readme),
+        ("README.md", README),
         ("test-data/released/newest", "abc\n"),
-        (
-            "test-data/released/abc/codes.txt",
-            "odd-replicas/even-members\n",
-        ),
-    ])
-}
-
-/// Returns the exit code, standard output and standard error.
-fn generate(folder: &Path, args: &[&str]) -> (Option<i32>, String, String) {
-    told(&command(folder, "generate").args(args).output().unwrap())
+        ("test-data/released/abc/codes.txt", codes),
+    ] {
+        folder.write(file, text);
+    }
+    folder
 }
 
 #[test]
 fn the_generated_files_here_are_up_to_date() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let (code, said, told) = generate(&root, &["--check"]);
+    let (code, said, told) = told(&mut command(&corpus::root(), "generate --check"));
     assert_eq!((code, told.as_str()), (Some(0), ""), "{said}");
 }
 
 #[test]
 fn the_rules_of_a_policy_follow_from_its_targets() {
     let marks = "# `make generate` writes this part from `TARGETS` and `MUTATES`.\n# The generated part ends here.\n";
-    let folder = workspace(
-        README,
-        "Members are odd.",
-        &[marks, METADATA.split_once("StatefulSet\n").unwrap().1].concat(),
+    let folder = workspace(&[marks, METADATA.split_once("StatefulSet\n").unwrap().1].concat());
+    folder.succeeds("generate");
+    let scale = "resources: [statefulsets/scale]\n  operations: [UPDATE]";
+    let written = folder.read("policies/odd-replicas/metadata.yml");
+    has(
+        &written,
+        &[scale, "apiVersions: [v1, v2]", "mutating: true"],
     );
-    assert_eq!(generate(folder.path(), &[]).2, "");
-    let written =
-        fs::read_to_string(folder.path().join("policies/odd-replicas/metadata.yml")).unwrap();
-    for part in [
-        "resources: [statefulsets/scale]\n  operations: [UPDATE]",
-        "apiVersions: [v1, v2]",
-        "mutating: true",
-    ] {
-        assert!(written.contains(part), "{written}");
-    }
-    assert_eq!(
-        generate(folder.path(), &["--check"]).0,
-        Some(0),
-        "one run writes all that follows from them"
-    );
+    // One run writes all that follows from them.
+    folder.succeeds("generate --check");
 }
 
 #[test]
 fn files_that_are_up_to_date_are_left_alone() {
-    let folder = workspace(README, "Members are odd.", METADATA);
-    let (code, said, told) = generate(folder.path(), &[]);
-    assert_eq!((code, told.as_str()), (Some(0), ""));
+    let folder = workspace(METADATA);
+    let said = folder.succeeds("generate");
+    assert_eq!(said.matches("wrote ").count(), 20, "{said}");
     assert_eq!(
-        said.lines()
-            .filter(|line| line.starts_with("wrote "))
-            .count(),
-        20,
-        "{said}"
-    );
-    assert_eq!(
-        fs::read_to_string(folder.path().join("README.md")).unwrap(),
+        folder.read("README.md"),
         "# Project\n\n<!-- policies:begin -->\n| policy | requirement | checked objects |\n|---|---|---|\n\
          | [`odd-replicas`](policies/odd-replicas/README.md) | Members are odd | StatefulSet |\n<!-- policies:end -->\n\nMore.\n"
     );
-    let same = (
-        Some(0),
-        "21 files are up to date\n".to_owned(),
-        String::new(),
-    );
-    assert_eq!(generate(folder.path(), &[]), same);
-    assert_eq!(generate(folder.path(), &["--check"]), same);
+    for line in ["generate", "generate --check"] {
+        assert_eq!(folder.succeeds(line), "21 files are up to date\n");
+    }
 }
 
 #[test]
 fn the_settings_are_in_the_form_the_tables_and_the_schema() {
-    let folder = workspace(README, "Members are odd.", METADATA);
-    assert_eq!(generate(folder.path(), &[]).0, Some(0));
-    let read = |file: &str| fs::read_to_string(folder.path().join(file)).unwrap();
+    let folder = workspace(METADATA);
+    folder.succeeds("generate");
+    let read = |file: &str| folder.read(file);
     let questions = read("policies/odd-replicas/questions-ui.yml");
-    assert!(
-        questions.contains("\n- variable: min\n") && questions.contains("\n- variable: onUpdate\n"),
-        "{questions}"
+    has(
+        &questions,
+        &["\n- variable: min\n", "\n- variable: onUpdate\n"],
     );
-    let (own, shared) = (
-        read("policies/odd-replicas/README.md"),
-        read("docs/settings.md"),
-    );
-    assert!(
-        own.contains("\n| `resources[].kind` | required |") && !own.contains("`onUpdate`"),
-        "{own}"
-    );
-    assert!(
-        shared.contains("\n| `onUpdate` | `ratchet` |") && !shared.contains("`min`"),
-        "{shared}"
-    );
+    let own = read("policies/odd-replicas/README.md");
+    has(&own, &["\n| `resources[].kind` | required |"]);
+    assert!(!own.contains("`onUpdate`"), "{own}");
+    let shared = read("docs/settings.md");
+    has(&shared, &["\n| `onUpdate` | `ratchet` |"]);
+    assert!(!shared.contains("`min`"), "{shared}");
 
     let schema: Value =
         serde_json::from_str(&read("deploy/helm/quorate/values.schema.json")).unwrap();
@@ -169,33 +122,21 @@ fn the_settings_are_in_the_form_the_tables_and_the_schema() {
 
 #[test]
 fn a_check_names_the_line_and_the_command_and_writes_nothing() {
-    let folder = workspace(README, "Members are odd.", METADATA);
-    let (code, _, told) = generate(folder.path(), &["--check"]);
-    assert_eq!(code, Some(1));
-    assert_eq!(
-        told,
-        "error: README.md:4 is out of date; run: cargo xtask generate\n"
-    );
-    assert_eq!(
-        fs::read_to_string(folder.path().join("README.md")).unwrap(),
-        README
-    );
-    assert!(!folder.path().join("artifacthub").exists());
+    let folder = workspace(METADATA);
+    let error = "error: README.md:4 is out of date; run: cargo xtask generate\n";
+    assert_eq!(folder.fails("generate --check", error), error);
+    assert_eq!(folder.read("README.md"), README);
+    assert!(!folder.join("artifacthub").exists());
 
-    generate(folder.path(), &[]);
-    fs::remove_file(folder.path().join(PACKAGE)).unwrap();
-    let (code, _, told) = generate(folder.path(), &["--check"]);
-    assert_eq!(
-        (code, told.contains(&format!("{PACKAGE}:1 is out of date"))),
-        (Some(1), true),
-        "{told}"
-    );
+    folder.succeeds("generate");
+    fs::remove_file(folder.join(PACKAGE)).unwrap();
+    folder.fails("generate --check", &format!("{PACKAGE}:1 is out of date"));
 }
 
 #[test]
 fn the_files_of_a_policy_that_does_not_exist_are_removed_and_others_stay() {
-    let folder = workspace(README, "Members are odd.", METADATA);
-    assert_eq!(generate(folder.path(), &[]).0, Some(0));
+    let folder = workspace(METADATA);
+    folder.succeeds("generate");
     for file in [
         "artifacthub/gone/artifacthub-pkg.yml",
         "artifacthub/gone/README.md",
@@ -204,156 +145,86 @@ fn the_files_of_a_policy_that_does_not_exist_are_removed_and_others_stay() {
         "artifacthub/artifacthub-repo.yml",
         "deploy/manifests/gone.yaml",
     ] {
-        let file = folder.path().join(file);
-        fs::create_dir_all(file.parent().unwrap()).unwrap();
-        fs::write(file, "a").unwrap();
+        folder.write(file, "a");
     }
-    let (code, _, told) = generate(folder.path(), &["--check"]);
-    assert_eq!(code, Some(1));
-    assert!(
-        told.contains("artifacthub/gone/artifacthub-pkg.yml is no longer generated"),
-        "{told}"
-    );
-    let (code, said, told) = generate(folder.path(), &[]);
-    assert_eq!((code, told.as_str()), (Some(0), ""), "{said}");
-    assert!(
-        said.contains("removed artifacthub/gone/README.md and its folder\n"),
-        "{said}"
-    );
-    assert!(
-        said.contains("removed artifacthub/kept/README.md; its folder has other files\n"),
-        "{said}"
-    );
-    assert!(
-        said.contains("removed deploy/manifests/gone.yaml"),
-        "{said}"
-    );
-    let home = folder.path().join("artifacthub");
+    let stale = "artifacthub/gone/artifacthub-pkg.yml is no longer generated";
+    folder.fails("generate --check", stale);
+    let removed = [
+        "removed artifacthub/gone/README.md and its directory\n",
+        "removed artifacthub/kept/README.md; its directory has other files\n",
+        "removed deploy/manifests/gone.yaml",
+    ];
+    has(&folder.succeeds("generate"), &removed);
+    let home = folder.join("artifacthub");
     assert!(!home.join("gone").exists() && home.join("kept/logo.svg").exists());
     assert!(home.join("artifacthub-repo.yml").exists());
 }
 
 #[test]
 fn wrong_sources_are_refused_with_their_place() {
+    let refused = |file: &str, from: &str, to: &str, reason: &str| {
+        let folder = workspace(METADATA);
+        folder.replace(file, from, to);
+        let readme = folder.read("README.md");
+        folder.fails("generate", reason);
+        assert_eq!(folder.read("README.md"), readme);
+    };
     let marks = "README.md must have the line `<!-- policies:begin -->` and, below it, `<!-- policies:end -->`";
-    let without = |line: &str| {
-        METADATA
-            .split_inclusive('\n')
-            .filter(|own| !own.contains(line))
-            .collect()
-    };
-    let looks_up = |kind: &str| {
-        format!("{METADATA}contextAwareResources: [{{ apiVersion: apps/v1, kind: {kind} }}]\n")
-    };
-    for (readme, description, metadata, reason) in [
-        (
-            "# Project\n",
-            "Members are odd.",
-            METADATA.to_owned(),
-            marks,
-        ),
-        (
-            "<!-- policies:end --><!-- policies:begin -->",
-            "Members are odd.",
-            METADATA.to_owned(),
-            marks,
-        ),
-        (
-            README,
-            "",
-            METADATA.to_owned(),
-            "policies/odd-replicas/Cargo.toml: the description must be one line",
-        ),
-        (
-            README,
-            "a|b",
-            METADATA.to_owned(),
-            "policies/odd-replicas/Cargo.toml: the description must be one line",
-        ),
-        (
-            README,
-            "Members are odd.",
-            without("resources"),
-            "metadata.yml: io.artifacthub.resources is missing",
-        ),
-        (
-            README,
-            "Members are odd.",
-            without("displayName"),
-            "metadata.yml: io.artifacthub.displayName is missing",
-        ),
-        (
-            README,
-            "Members are odd.",
-            without("severity"),
-            "metadata.yml: io.kubewarden.policy.severity is missing",
-        ),
-        (
-            README,
-            "Members are odd.",
-            looks_up("StatefulSets") + "hostCapabilities: [kubernetes/get_resource]\n",
-            "policies/odd-replicas/metadata.yml: Kubernetes serves no apps/v1 StatefulSets",
-        ),
-        (
-            README,
-            "Members are odd.",
-            looks_up("StatefulSet"),
-            "policies/odd-replicas/metadata.yml: nothing in hostCapabilities looks up the StatefulSet",
-        ),
-        (
-            README,
-            "Members are odd.",
-            "rules: [".to_owned(),
-            "policies/odd-replicas/metadata.yml",
-        ),
+    for text in [
+        "# Project\n",
+        "<!-- policies:end --><!-- policies:begin -->",
     ] {
-        let folder = workspace(readme, description, &metadata);
-        let (code, said, told) = generate(folder.path(), &[]);
-        assert_eq!((code, said.as_str()), (Some(1), ""), "{told}");
-        assert!(
-            told.starts_with("error: ") && told.contains(reason),
-            "{told}"
-        );
-        assert_eq!(
-            fs::read_to_string(folder.path().join("README.md")).unwrap(),
-            readme
-        );
+        refused("README.md", README, text, marks);
     }
+    let manifest = "policies/odd-replicas/Cargo.toml";
+    for description in ["", "a|b"] {
+        let reason = format!("{manifest}: the description must be one line");
+        refused(manifest, "Members are odd.", description, &reason);
+    }
+    let no_section = "CHANGELOG.md has no section `## 0.1.0 (YYYY-MM-DD)`";
+    refused(
+        "CHANGELOG.md",
+        "0.1.0 (2026-11-30)",
+        "Unreleased",
+        no_section,
+    );
+
+    let metadata = "policies/odd-replicas/metadata.yml";
+    refused(metadata, METADATA, "rules: [", metadata);
+    for key in [
+        "io.artifacthub.resources",
+        "io.artifacthub.displayName",
+        "io.kubewarden.policy.severity",
+    ] {
+        let reason = format!("metadata.yml: {key} is missing");
+        refused(metadata, key, "other", &reason);
+    }
+    let looks_up = |kind: &str, more: &str, reason: &str| {
+        let kinds = format!("contextAwareResources: [{{ apiVersion: apps/v1, kind: {kind} }}]");
+        let text = format!("{METADATA}{kinds}\n{more}");
+        refused(metadata, METADATA, &text, &format!("{metadata}: {reason}"));
+    };
+    let get = "hostCapabilities: [kubernetes/get_resource]\n";
+    looks_up(
+        "StatefulSets",
+        get,
+        "Kubernetes serves no apps/v1 StatefulSets",
+    );
+    looks_up(
+        "StatefulSet",
+        "",
+        "nothing in hostCapabilities looks up the StatefulSet",
+    );
 }
 
 #[test]
-fn a_version_or_a_policy_that_is_not_listed_is_refused() {
-    let folder = workspace(README, "Members are odd.", METADATA);
-    fs::write(
-        folder.path().join("CHANGELOG.md"),
-        "# Changelog\n\n## Unreleased\n",
-    )
-    .unwrap();
-    let (_, _, told) = generate(folder.path(), &[]);
-    assert!(
-        told.contains("CHANGELOG.md has no section `## 0.1.0 (YYYY-MM-DD)`"),
-        "{told}"
-    );
-
-    let folder = workspace(README, "Members are odd.", METADATA);
-    fs::rename(
-        folder.path().join("policies/odd-replicas"),
-        folder.path().join("policies/unlisted"),
-    )
-    .unwrap();
-    let manifest = folder.path().join("policies/unlisted/Cargo.toml");
-    fs::write(
-        &manifest,
-        fs::read_to_string(&manifest)
-            .unwrap()
-            .replace("odd-replicas", "unlisted"),
-    )
-    .unwrap();
-    let (_, _, told) = generate(folder.path(), &[]);
-    assert!(
-        told.contains("crates/builtin/src/lib.rs does not list the policy unlisted"),
-        "{told}"
-    );
+fn a_policy_that_is_not_listed_is_refused() {
+    let folder = workspace(METADATA);
+    let policies = folder.join("policies");
+    fs::rename(policies.join("odd-replicas"), policies.join("unlisted")).unwrap();
+    folder.package("policies/unlisted", "0.1.0");
+    let reason = "crates/builtin/src/lib.rs does not list the policy unlisted";
+    folder.fails("generate", reason);
 }
 
 #[test]
@@ -363,10 +234,9 @@ fn the_installation_follows_from_the_policy() {
         "rules: [{ apiGroups: [apps], apiVersions: [v1], resources: [statefulsets], operations: [CREATE] }]\n\
          contextAwareResources: [{ apiVersion: apps/v1, kind: StatefulSet }]\nhostCapabilities: [kubernetes/get_resource]",
     );
-    let folder = workspace(README, "Members are odd.", &looks_up);
-    let (code, _, told) = generate(folder.path(), &[]);
-    assert_eq!((code, told.as_str()), (Some(0), ""));
-    let read = |file: &str| fs::read_to_string(folder.path().join("deploy").join(file)).unwrap();
+    let folder = workspace(&looks_up);
+    folder.succeeds("generate");
+    let read = |file: &str| folder.read(&format!("deploy/{file}"));
     let has = |file: &str, lines: &[&str]| {
         let text = read(file);
         for line in lines {
@@ -430,40 +300,38 @@ fn the_installation_follows_from_the_policy() {
 fn the_example_of_a_readme_becomes_a_request_and_recorded_look_ups() {
     let looks_up = "contextAwareResources: [{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler }]\n\
                     hostCapabilities: [kubernetes/list_resources_by_namespace]\n";
-    let folder = workspace(README, "Members are odd.", &[METADATA, looks_up].concat());
-    let policy = folder.path().join("policies/odd-replicas");
+    let folder = workspace(&[METADATA, looks_up].concat());
+    let readme = "policies/odd-replicas/README.md";
     let marks = "<!-- kwctl -->\n<!-- /kwctl -->\n";
-    fs::write(policy.join("README.md"), [POLICY, marks].concat()).unwrap();
-    let (_, _, told) = generate(folder.path(), &[]);
-    assert!(told.contains("README.md: kwctl needs an example"), "{told}");
+    folder.write(readme, [POLICY, marks].concat());
+    folder.fails("generate", "README.md: kwctl needs an example");
 
     let example = "```yaml deny even-members\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: zk }\nspec:\n  replicas: 4\n  \
                    template: { spec: { containers: [{ name: a, image: zookeeper }] } }\n---\n\
                    apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: { name: other }\n```\n";
-    fs::write(policy.join("README.md"), [POLICY, example, marks].concat()).unwrap();
-    assert_eq!(generate(folder.path(), &[]).2, "");
+    folder.write(readme, [POLICY, example, marks].concat());
+    folder.succeeds("generate");
 
-    let read = |file: &str| fs::read_to_string(policy.join(file)).unwrap();
+    let read = |file: &str| folder.read(&format!("policies/odd-replicas/{file}"));
     let request: Value = serde_json::from_str(&read("example/request.json")).unwrap();
     assert_eq!(request["object"]["spec"]["replicas"], 4);
     let look_ups = read("example/look-ups.yaml");
-    for part in [
-        "!KubernetesListResourceNamespace\n",
-        "kind: HorizontalPodAutoscaler\n",
-        "\"name\": \"other\"",
-    ] {
-        assert!(look_ups.contains(part), "{look_ups}");
-    }
+    let kind = "kind: HorizontalPodAutoscaler\n";
+    has(
+        &look_ups,
+        &[
+            "!KubernetesListResourceNamespace\n",
+            kind,
+            "\"name\": \"other\"",
+        ],
+    );
     assert!(
         !look_ups.contains("StatefulSet"),
         "kwctl refuses a kind that is not granted before it replays"
     );
-    let readme = read("README.md");
-    for part in [
-        "interactions policies/odd-replicas/example/look-ups.yaml",
-        "`\"allowed\":false`",
-        "Invalid value: 4",
-    ] {
-        assert!(readme.contains(part), "{readme}");
-    }
+    let flag = "interactions policies/odd-replicas/example/look-ups.yaml";
+    has(
+        &read("README.md"),
+        &[flag, "`\"allowed\":false`", "Invalid value: 4"],
+    );
 }

@@ -6,67 +6,38 @@ use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Command;
 use std::thread;
 
-use tempfile::TempDir;
+use crate::support::{Folder, Told, has, run, told};
 
-/// A release whose programs only print their target.
-struct Release(TempDir);
-
-impl Release {
-    fn new() -> Self {
-        let folder = TempDir::new().unwrap();
-        for target in ["unknown-linux-musl", "apple-darwin"]
-            .iter()
-            .flat_map(|system| ["x86_64", "aarch64"].map(|machine| format!("{machine}-{system}")))
-        {
+/// Returns a release whose programs only print their target.
+fn release() -> Folder {
+    let folder = Folder::new();
+    for system in ["unknown-linux-musl", "apple-darwin"] {
+        for target in ["x86_64", "aarch64"].map(|machine| format!("{machine}-{system}")) {
             let name = format!("quorate-v1.2.3-{target}");
-            fs::create_dir(folder.path().join(&name)).unwrap();
-            fs::write(
-                folder.path().join(&name).join("quorate"),
+            folder.write(
+                &format!("{name}/quorate"),
                 format!("#!/bin/sh\necho {target}\n"),
-            )
-            .unwrap();
+            );
             let pack =
                 format!("chmod +x {name}/quorate && tar -czf {name}.tar.gz {name} && rm -r {name}");
-            run(folder.path(), &pack);
+            run(&folder, "sh", &["-c", &pack]);
         }
-        run(
-            folder.path(),
-            "(sha256sum *.gz || shasum -a 256 *.gz) > SHA256SUMS",
-        );
-        Self(folder)
     }
-
-    fn path(&self) -> &Path {
-        self.0.path()
-    }
-}
-
-fn run(folder: &Path, script: &str) {
-    assert!(
-        Command::new("sh")
-            .args(["-c", script])
-            .current_dir(folder)
-            .status()
-            .unwrap()
-            .success(),
-        "{script}"
-    );
+    let sums = "(sha256sum *.gz || shasum -a 256 *.gz) > SHA256SUMS";
+    run(&folder, "sh", &["-c", sums]);
+    folder
 }
 
 /// Runs the script in an empty home.
-fn install(source: &str, home: &Path) -> Output {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/install.sh");
+fn install(source: &str, home: &Path) -> Told {
     let mut command = Command::new("sh");
     command
-        .arg(script)
-        .arg(source)
-        .env("HOME", home)
-        .env_remove("QUORATE_BIN")
-        .output()
-        .unwrap()
+        .arg(corpus::root().join("deploy/install.sh"))
+        .arg(source);
+    told(command.env("HOME", home).env_remove("QUORATE_BIN"))
 }
 
 /// Answers requests for the files of a folder, and returns the address.
@@ -99,43 +70,29 @@ fn serve(folder: &Path) -> String {
 
 #[test]
 fn the_program_for_this_machine_comes_from_a_folder_or_a_server() {
-    let release = Release::new();
-    for source in [
-        release.path().to_str().unwrap().to_owned(),
-        serve(release.path()),
-    ] {
-        let home = TempDir::new().unwrap();
-        let output = install(&source, home.path());
-        let said = String::from_utf8_lossy(&output.stdout);
-        assert!(
-            output.status.success(),
-            "{}",
-            String::from_utf8_lossy(&output.stderr)
-        );
-        let program = home.path().join(".local/bin/quorate");
-        let target = Command::new(&program).output().unwrap();
-        assert!(String::from_utf8_lossy(&target.stdout).starts_with(std::env::consts::ARCH));
-        assert!(said.contains(program.to_str().unwrap()), "{said}");
-        assert!(said.contains("is not on your PATH"), "{said}");
+    let release = release();
+    for source in [release.display().to_string(), serve(&release)] {
+        let home = Folder::new();
+        let (code, said, errors) = install(&source, &home);
+        assert_eq!(code, Some(0), "{errors}");
+        let program = home.join(".local/bin/quorate").display().to_string();
+        assert!(run(&home, &program, &[]).starts_with(std::env::consts::ARCH));
+        has(&said, &[&program, "is not on your PATH"]);
     }
 }
 
 #[test]
 fn a_damaged_or_absent_program_is_not_installed() {
-    let release = Release::new();
-    let home = TempDir::new().unwrap();
+    let (release, home) = (release(), Folder::new());
     let refused = |source: &str, reason: &str| {
-        let output = install(source, home.path());
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(!output.status.success() && said.contains(reason), "{said}");
-        assert!(!home.path().join(".local").exists());
+        let (code, _, said) = install(source, &home);
+        assert!(code != Some(0) && said.contains(reason), "{said}");
+        assert!(!home.join(".local").exists());
     };
-    refused(
-        &format!("{}/none", serve(release.path())),
-        "cannot get SHA256SUMS",
-    );
-    run(release.path(), "for file in *.gz; do echo >> $file; done");
-    refused(release.path().to_str().unwrap(), "is damaged");
-    fs::write(release.path().join("SHA256SUMS"), "").unwrap();
-    refused(release.path().to_str().unwrap(), "has no program for");
+    refused(&(serve(&release) + "/none"), "cannot get SHA256SUMS");
+    let damage = "for file in *.gz; do echo >> $file; done";
+    run(&release, "sh", &["-c", damage]);
+    refused(release.to_str().unwrap(), "is damaged");
+    release.write("SHA256SUMS", "");
+    refused(release.to_str().unwrap(), "has no program for");
 }

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
 use std::process::Command;
+
+use crate::support::{Folder, objects, told};
 
 #[test]
 fn the_manifest_for_krew_has_each_archive_of_a_release() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = corpus::root();
     let workflow = fs::read_to_string(root.join(".github/workflows/release.yml")).unwrap();
     let others = workflow
         .lines()
@@ -16,29 +17,14 @@ fn the_manifest_for_krew_has_each_archive_of_a_release() {
     let targets: BTreeSet<&str> = others.chain(["x86_64-unknown-linux-musl"]).collect();
     assert_eq!(targets.len(), 5);
 
-    let folder = tempfile::tempdir().unwrap();
+    let folder = Folder::new();
     for target in &targets {
-        fs::write(
-            folder
-                .path()
-                .join(format!("quorate-v1.2.3-{target}.tar.gz")),
-            "abc",
-        )
-        .unwrap();
+        folder.write(&format!("quorate-v1.2.3-{target}.tar.gz"), "abc");
     }
-    let script = || {
-        Command::new(root.join("deploy/krew.sh"))
-            .arg(folder.path())
-            .arg("https://a.example")
-            .output()
-    };
-    let output = script().unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
-    let manifest = &manifest::parse("krew.yaml", &output.stdout).documents[0].value;
+    let mut script = Command::new(root.join("deploy/krew.sh"));
+    let (code, said, errors) = told(script.arg(&*folder).arg("https://a.example"));
+    assert_eq!(code, Some(0), "{errors}");
+    let manifest = &objects(&said)[0];
     assert_eq!(manifest["spec"]["version"], "v1.2.3");
     let platforms = manifest["spec"]["platforms"].as_array().unwrap();
     let addresses: BTreeSet<String> = platforms
@@ -65,11 +51,6 @@ fn the_manifest_for_krew_has_each_archive_of_a_release() {
         );
     }
 
-    fs::remove_file(
-        folder
-            .path()
-            .join("quorate-v1.2.3-aarch64-apple-darwin.tar.gz"),
-    )
-    .unwrap();
-    assert!(!script().unwrap().status.success(), "an archive is missing");
+    fs::remove_file(folder.join("quorate-v1.2.3-aarch64-apple-darwin.tar.gz")).unwrap();
+    assert_ne!(told(&mut script).0, Some(0), "an archive is missing");
 }

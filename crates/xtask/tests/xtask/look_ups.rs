@@ -112,13 +112,7 @@ fn permissions(rules: &Value) -> Permissions {
 }
 
 fn documents(file: &str) -> Vec<Value> {
-    let parsed = manifest::parse(file, &fs::read(corpus::root().join(file)).unwrap());
-    assert!(parsed.problems.is_empty(), "{file}: {:?}", parsed.problems);
-    parsed
-        .documents
-        .into_iter()
-        .map(|document| document.value)
-        .collect()
+    crate::support::objects(&fs::read_to_string(corpus::root().join(file)).unwrap())
 }
 
 fn check(place: &str, allowed: &Permissions, needed: &Permissions) {

@@ -4,38 +4,22 @@
 #![expect(clippy::unwrap_used, reason = "this is how a test fails")]
 
 use std::fs;
-use std::path::Path;
-use std::process::Output;
 
-use tempfile::TempDir;
+use corpus::root;
 
-use crate::support::command;
+use crate::support::{Folder, has};
 
-const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 const LISTS: [&str; 2] = ["crates/builtin/Cargo.toml", "crates/builtin/src/lib.rs"];
 
 /// Returns a folder with a workspace that has the real list of policies.
-fn workspace() -> TempDir {
-    let folder = TempDir::new().unwrap();
-    fs::create_dir_all(folder.path().join("crates/builtin/src")).unwrap();
-    fs::create_dir_all(folder.path().join("test-data/ensembles")).unwrap();
-    fs::write(
-        folder.path().join("Cargo.toml"),
-        "[workspace]\nmembers = []\nresolver = \"3\"\n",
-    )
-    .unwrap();
+fn workspace() -> Folder {
+    let folder = Folder::new();
+    folder.write("test-data/ensembles/a.yaml", "");
+    folder.write("Cargo.toml", "[workspace]\nresolver = \"3\"\n");
     for file in LISTS.into_iter().chain(["Cargo.lock"]) {
-        fs::copy(Path::new(ROOT).join(file), folder.path().join(file)).unwrap();
+        folder.write(file, fs::read(root().join(file)).unwrap());
     }
     folder
-}
-
-fn new(folder: &Path, name: &str) -> Output {
-    command(folder, "new").arg(name).output().unwrap()
-}
-
-fn text(bytes: &[u8]) -> String {
-    String::from_utf8_lossy(bytes).into_owned()
 }
 
 #[test]
@@ -46,26 +30,20 @@ fn a_new_policy_has_its_name_everywhere_and_is_listed() {
         ("zz-last", "ZzLast"),
     ] {
         let folder = workspace();
-        let made = new(folder.path(), name);
-        assert!(made.status.success(), "{}", text(&made.stderr));
-        let said = text(&made.stdout);
+        let said = folder.succeeds(&format!("new {name}"));
         let files: Vec<&str> = said
             .lines()
             .filter_map(|line| line.strip_prefix("wrote "))
             .collect();
         assert_eq!(files.len(), 13, "{said}");
         for file in &files {
-            let written = fs::read_to_string(folder.path().join(file)).unwrap();
+            let written = folder.read(file);
             for left in ["new-policy", "NewPolicy", "New policy"] {
                 assert!(!written.contains(left), "{file} has {left}");
             }
         }
-        let rule =
-            fs::read_to_string(folder.path().join(format!("policies/{name}/src/lib.rs"))).unwrap();
-        assert!(
-            rule.contains(&format!("pub struct {type_name} {{")),
-            "{rule}"
-        );
+        let rule = folder.read(&format!("policies/{name}/src/lib.rs"));
+        has(&rule, &[&format!("pub struct {type_name} {{")]);
 
         let entry = format!("Entry::of::<{}::{type_name}>(),", name.replace('-', "_"));
         let dependency = format!(
@@ -76,7 +54,7 @@ fn a_new_policy_has_its_name_everywhere_and_is_listed() {
             (LISTS[0], "policies/", dependency),
             (LISTS[1], "Entry::of", entry),
         ] {
-            let list = fs::read_to_string(folder.path().join(file)).unwrap();
+            let list = folder.read(file);
             let entries: Vec<&str> = list
                 .lines()
                 .map(str::trim)
@@ -86,7 +64,7 @@ fn a_new_policy_has_its_name_everywhere_and_is_listed() {
                 entries.is_sorted() && entries.contains(&line.as_str()),
                 "{list}"
             );
-            let before = fs::read_to_string(Path::new(ROOT).join(file)).unwrap();
+            let before = fs::read_to_string(root().join(file)).unwrap();
             assert_eq!(list.lines().count(), before.lines().count() + 1, "{list}");
         }
     }
@@ -108,18 +86,6 @@ fn a_bad_name_is_refused_with_the_reason() {
         ("odd-replicas", "Cargo.lock has a crate of that name"),
         ("ensembles", "test-data/ensembles exists"),
     ] {
-        let refused = new(folder.path(), name);
-        assert_eq!(
-            refused.status.code(),
-            Some(1),
-            "{name}: {}",
-            text(&refused.stdout)
-        );
-        assert_eq!(text(&refused.stdout), "", "{name}");
-        let said = text(&refused.stderr);
-        assert!(
-            said.starts_with("error: ") && said.contains(reason),
-            "{name}: {said}"
-        );
+        folder.fails(&format!("new {name}"), reason);
     }
 }

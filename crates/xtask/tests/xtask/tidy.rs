@@ -4,12 +4,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::Path;
 
-use cargo_metadata::{DependencyKind, MetadataCommand};
-use corpus::Expect;
+use cargo_metadata::{DependencyKind, MetadataCommand, Package};
+use corpus::{Expect, root};
 use spdx::{Expression, ParseMode};
+
+use crate::support::{folders, run};
 
 /// Folders of `test-data` that are not the cases of a policy.
 const OTHER_DATA: &[&str] = &[
@@ -59,56 +60,28 @@ const GUEST_CRATES: [&str; 9] = [
     "wapc-guest",
 ];
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
-}
-
-fn run(program: &str, args: &[&str]) -> String {
-    let output = Command::new(program)
-        .args(args)
-        .current_dir(root())
-        .output()
-        .expect(program);
-    assert!(
-        output.status.success(),
-        "{program} {args:?}: {}",
-        String::from_utf8_lossy(&output.stderr)
-    );
-    String::from_utf8(output.stdout).expect("UTF-8")
+/// Returns the packages that `cargo metadata` names with these options.
+fn packages(options: &[&str]) -> Vec<Package> {
+    let options = Vec::from_iter(options.iter().map(ToString::to_string));
+    let mut command = MetadataCommand::new();
+    command.current_dir(root()).other_options(options);
+    command.exec().expect("cargo metadata").packages
 }
 
 /// Returns every text file that git tracks or would track, with its name.
 fn texts() -> Vec<(String, String)> {
-    let listed = run(
-        "git",
-        &[
-            "ls-files",
-            "-z",
-            "--cached",
-            "--others",
-            "--exclude-standard",
-        ],
-    );
+    let args = [
+        "ls-files",
+        "-z",
+        "--cached",
+        "--others",
+        "--exclude-standard",
+    ];
+    let listed = run(&root(), "git", &args);
     let files: BTreeSet<&str> = listed.split_terminator('\0').collect();
     assert!(files.contains("Cargo.toml"), "git lists no Cargo.toml");
-    let text = |name: &str| {
-        Some((
-            name.to_owned(),
-            String::from_utf8(fs::read(root().join(name)).ok()?).ok()?,
-        ))
-    };
+    let text = |name: &str| Some((name.to_owned(), fs::read_to_string(root().join(name)).ok()?));
     files.into_iter().filter_map(text).collect()
-}
-
-/// Returns the names of the folders in a folder.
-fn folders(of: &str) -> BTreeSet<String> {
-    let entries = fs::read_dir(root().join(of))
-        .expect(of)
-        .map(|entry| entry.expect(of));
-    entries
-        .filter(|entry| entry.path().is_dir())
-        .map(|entry| entry.file_name().into_string().expect(of))
-        .collect()
 }
 
 /// The template of a policy and the policies of earlier releases have the links that they need in the folder `policies` of the root.
@@ -148,49 +121,27 @@ fn no_file_names_the_machine_that_it_was_written_on() {
 
 #[test]
 fn every_link_of_a_page_leads_to_something_that_is_here() {
-    let is_page = |name: &str| {
-        Path::new(name)
-            .extension()
-            .is_some_and(|extension| extension == "md")
-    };
-    let pages: Vec<_> = texts()
-        .into_iter()
-        .filter(|(name, _)| is_page(name) && !name.contains(ELSEWHERE))
-        .collect();
+    let is_page = |name: &str| Path::new(name).extension() == Some("md".as_ref());
+    let mut pages = texts();
+    pages.retain(|(name, _)| is_page(name) && !name.contains(ELSEWHERE));
     // GitHub makes anchors of headings, and a page can have its own.
+    let anchor = |heading: &str| {
+        let words = heading.trim_start_matches('#').trim().to_lowercase();
+        let mut anchor = words.replace(' ', "-");
+        anchor.retain(|c| c.is_alphanumeric() || "-_".contains(c));
+        anchor
+    };
     let anchors = |text: &str| -> BTreeSet<String> {
-        let headings = text
-            .lines()
-            .filter(|line| line.starts_with('#'))
-            .map(|line| {
-                let words = line
-                    .trim_start_matches('#')
-                    .trim()
-                    .to_lowercase()
-                    .replace(' ', "-");
-                words
-                    .chars()
-                    .filter(|c| c.is_alphanumeric() || "-_".contains(*c))
-                    .collect()
-            });
-        let given = text
-            .split("<a id=\"")
-            .skip(1)
-            .filter_map(|rest| Some(rest.split_once('"')?.0.to_owned()));
-        headings.chain(given).collect()
+        let headings = text.lines().filter(|line| line.starts_with('#'));
+        let given = text.split("<a id=\"").skip(1);
+        let given = given.filter_map(|rest| Some(rest.split_once('"')?.0.to_owned()));
+        headings.map(anchor).chain(given).collect()
     };
     let (mut links, mut wrong) = (0, Vec::new());
     for (name, text) in &pages {
-        let folder = root()
-            .join(name)
-            .parent()
-            .map(Path::to_owned)
-            .unwrap_or_default();
-        for target in text
-            .split("](")
-            .skip(1)
-            .filter_map(|rest| Some(rest.split_once(')')?.0))
-        {
+        let folder = root().join(name).with_file_name("");
+        let targets = text.split("](").skip(1);
+        for target in targets.filter_map(|rest| Some(rest.split_once(')')?.0)) {
             // Addresses outside this repository, and placeholders of the templates.
             if target.contains("://") || target.contains("{{") {
                 continue;
@@ -221,21 +172,11 @@ fn a_policy_has_one_name_everywhere() {
     let mut with_cases = folders("test-data");
     with_cases.retain(|name| !OTHER_DATA.contains(&name.as_str()));
     assert_eq!(policies, with_cases, "policies/NAME and test-data/NAME");
-    let metadata = MetadataCommand::new()
-        .current_dir(root())
-        .no_deps()
-        .exec()
-        .expect("cargo metadata");
-    let packages = metadata
-        .packages
-        .iter()
-        .map(|package| package.name.as_str())
-        .collect::<BTreeSet<_>>();
+    let packages = packages(&["--no-deps"]);
     for policy in &policies {
-        assert!(
-            packages.contains(format!("quorate-{policy}").as_str()),
-            "policies/{policy} holds another package"
-        );
+        let name = format!("quorate-{policy}");
+        let is_there = packages.iter().any(|package| package.name == name);
+        assert!(is_there, "policies/{policy} holds another package");
     }
 }
 
@@ -281,13 +222,8 @@ fn every_finding_of_a_policy_occurs_in_a_case() {
 
 #[test]
 fn guests_name_few_crates() {
-    let metadata = MetadataCommand::new()
-        .current_dir(root())
-        .no_deps()
-        .exec()
-        .expect("cargo metadata");
     let (policies, mut wrong) = (folders("policies"), Vec::new());
-    for package in &metadata.packages {
+    for package in packages(&["--no-deps"]) {
         let name = package.name.trim_start_matches("quorate-");
         if !policies.contains(name) && !["policy", "workload"].contains(&name) {
             continue;
@@ -305,27 +241,12 @@ fn guests_name_few_crates() {
 /// Checks only the dependencies for this machine, because those for other platforms are not downloaded.
 #[test]
 fn every_crate_has_a_licence_that_we_may_link() {
-    let host = run("rustc", &["--print", "host-tuple"]);
-    let options = ["--locked", "--filter-platform", host.trim()].map(str::to_owned);
-    let metadata = MetadataCommand::new()
-        .current_dir(root())
-        .other_options(options)
-        .exec()
-        .expect("cargo metadata");
-    assert!(
-        metadata.packages.len() > 100,
-        "{} packages",
-        metadata.packages.len()
-    );
-    let refused = metadata
-        .packages
-        .iter()
-        .filter(|package| !may_be_linked(package.license.as_deref()));
-    none(
-        &refused
-            .map(|package| format!("{}: {:?}", package.name, package.license))
-            .collect::<Vec<_>>(),
-    );
+    let host = run(&root(), "rustc", &["--print", "host-tuple"]);
+    let mut packages = packages(&["--locked", "--filter-platform", host.trim()]);
+    assert!(packages.len() > 100, "{} packages", packages.len());
+    packages.retain(|package| !may_be_linked(package.license.as_deref()));
+    let line = |package: &Package| format!("{}: {:?}", package.name, package.license);
+    none(&Vec::from_iter(packages.iter().map(line)));
 }
 
 fn may_be_linked(licence: Option<&str>) -> bool {

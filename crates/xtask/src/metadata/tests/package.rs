@@ -1,6 +1,6 @@
 //! Tests of the metadata that Cargo provides.
 
-use cargo_metadata::{MetadataCommand, PackageName, Source};
+use cargo_metadata::{PackageName, Source};
 
 use crate::origin::without_origin;
 use crate::package::{Package, Workspace};
@@ -41,42 +41,21 @@ fn every_derived_annotation_has_its_value() {
 
 #[test]
 fn a_manifest_that_describes_no_policy_is_refused() {
-    let refused =
-        |package: Package, readme: &str| package.annotations(readme).unwrap_err().to_string();
-    assert!(
-        refused(
-            Package {
-                description: String::new(),
-                ..package()
-            },
-            "a"
-        )
-        .ends_with("gives a description")
-    );
-    assert!(
-        refused(
-            Package {
-                license: " ".into(),
-                ..package()
-            },
-            "a"
-        )
-        .ends_with("gives a license")
-    );
-    assert!(refused(package(), "\n").ends_with("gives a usage"));
+    let refused = |change: &dyn Fn(&mut Package), readme: &str| {
+        let mut package = package();
+        change(&mut package);
+        package.annotations(readme).unwrap_err().to_string()
+    };
+    assert!(refused(&|it| it.description.clear(), "a").ends_with("gives a description"));
+    assert!(refused(&|it| it.license = " ".into(), "a").ends_with("gives a license"));
+    assert!(refused(&|_| (), "\n").ends_with("gives a usage"));
     for repository in [
         "",
         "https://example.com/a/b",
         "https://github.com/a",
         "https://github.com/a/b/tree/main",
     ] {
-        let refused = refused(
-            Package {
-                repository: repository.into(),
-                ..package()
-            },
-            "a",
-        );
+        let refused = refused(&|it| it.repository = repository.into(), "a");
         assert!(
             refused.starts_with("package `odd-replicas`: its repository must be"),
             "{refused}"
@@ -86,17 +65,9 @@ fn a_manifest_that_describes_no_policy_is_refused() {
 
 #[test]
 fn a_workspace_has_the_policies_of_its_folder_and_a_module_no_path_of_a_machine() {
-    let mut metadata = MetadataCommand::new()
-        .no_deps()
-        .other_options(["--offline".to_owned()])
-        .exec()
-        .unwrap();
+    let mut metadata = crate::workspace::described(".".as_ref()).unwrap();
     let workspace = Workspace::from_cargo_metadata(&metadata).unwrap();
-    let names: Vec<_> = workspace
-        .policies
-        .iter()
-        .map(|policy| policy.name.as_str())
-        .collect();
+    let names = Vec::from_iter(workspace.policies.iter().map(|policy| &*policy.name));
     assert!(
         names.contains(&"odd-replicas") && !names.contains(&"builtin") && names.is_sorted(),
         "{names:?}"
@@ -113,7 +84,7 @@ fn a_workspace_has_the_policies_of_its_folder_and_a_module_no_path_of_a_machine(
         .unwrap_err()
         .to_string();
     assert!(
-        error.starts_with("package `even-replicas`: its folder `"),
+        error.starts_with("package `even-replicas`: its directory `"),
         "{error}"
     );
 
