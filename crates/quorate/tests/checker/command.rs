@@ -341,7 +341,7 @@ fn json_is_as_its_page_says() {
     assert_eq!((code, report), (2, documented));
 
     let (code, report) = as_json(folder.path(), &["missing.yaml"]);
-    let problem = json!({"file": "missing.yaml", "line": null, "column": null, "message": "there is no such file or folder"});
+    let problem = json!({"file": "missing.yaml", "line": null, "column": null, "message": "there is no such file or directory"});
     assert_eq!((code, &report["problems"]), (2, &json!([problem])));
 }
 
@@ -887,9 +887,9 @@ fn what_cannot_be_opened_is_told_by_its_name() {
     assert_eq!(
         problems(&report),
         [
-            "x.yaml there is no manifest in this folder (.yaml, .yml or .json)",
-            "link.yaml there is no such file or folder",
-            "missing there is no such file or folder",
+            "x.yaml there is no manifest in this directory (.yaml, .yml or .json)",
+            "link.yaml there is no such file or directory",
+            "missing there is no such file or directory",
         ]
     );
     assert_eq!(

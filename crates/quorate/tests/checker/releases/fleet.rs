@@ -169,7 +169,7 @@ fn a_bundle_that_cannot_be_judged_is_named() {
     for (bundle, reason) in [
         (
             "helm: { repo: 'https://charts.example.com', chart: zk }",
-            "is not in the folder of charts",
+            "is not in the chart directory",
         ),
         (
             "helm: { chart: zk, templateValues: { a: b } }",

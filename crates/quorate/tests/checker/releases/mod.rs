@@ -288,7 +288,7 @@ fn a_packed_chart_is_used_and_a_missing_one_is_named() {
     let folder = folder(&[("apps/app.yaml", &chart("0.1.0"))]);
     let report = check(folder.path(), &["."]);
     let missing =
-        "skipped: its chart is not in the folder of charts; to get it, run `quorate fetch .`";
+        "skipped: its chart is not in the chart directory; to get it, run `quorate fetch .`";
     assert_eq!(notes(&report), [missing]);
     let system = &report["systems"][0];
     assert_eq!(
@@ -332,7 +332,7 @@ fn a_kustomization_renders_its_charts_from_the_folder() {
             "resources: [../base]\nnameSuffix: -prod\n",
         ),
     ]);
-    let missing = "skipped: the chart zk 0.1.0 of https://charts.example.com/a is not in the folder of charts; to get it, run `quorate fetch prod`";
+    let missing = "skipped: the chart zk 0.1.0 of https://charts.example.com/a is not in the chart directory; to get it, run `quorate fetch prod`";
     assert_eq!(notes(&check(folder.path(), &["."])), [missing]);
     if !has_program(&["helm"]) || !has_program(&["kustomize", "kubectl"]) {
         return;
@@ -522,7 +522,7 @@ fn a_release_that_cannot_be_rendered_says_why() {
     for (file, reason) in [
         (
             release("").replace("./charts/zk", "./nowhere"),
-            "its chart ./nowhere is not a folder of this repository",
+            "its chart ./nowhere is not a directory of this repository",
         ),
         (
             release("").replace("chart: ./charts/zk, ", ""),
@@ -558,7 +558,7 @@ fn a_thousand_releases_without_a_chart_have_one_note() {
     let folder = folder(&[("all.yaml", &file)]);
     let report = check(folder.path(), &["all.yaml"]);
     assert_eq!(report["systems"].as_array().unwrap().len(), 1000);
-    let told = "1000 HelmChart objects: skipped: its chart is not in the folder of charts; to get it, run `quorate fetch all.yaml`";
+    let told = "1000 HelmChart objects: skipped: its chart is not in the chart directory; to get it, run `quorate fetch all.yaml`";
     assert_eq!(notes(&report), [told]);
 }
 
