@@ -84,7 +84,7 @@ fn check(pattern: &str) -> Result<String> {
     let mut before = String::new();
     for segment in trimmed.split('/') {
         let rests = OPERATIONS.iter().filter_map(|it| it.strip_prefix(&before));
-        let mut valid = Vec::from_iter(rests.filter_map(|rest| rest.split('/').next()));
+        let mut valid: Vec<_> = rests.filter_map(|rest| rest.split('/').next()).collect();
         valid.dedup();
         if !valid.contains(&segment) && (segment != "*" || valid.is_empty()) {
             let valid = valid.join(", ");

@@ -18,7 +18,7 @@ pub(crate) fn shown(
     namespace: &str,
     masks: Option<&Masks>,
 ) -> Value {
-    let masks = Vec::from_iter(masks.into_iter().flatten().map(String::as_str));
+    let masks: Vec<_> = masks.into_iter().flatten().map(String::as_str).collect();
     object.retain(|key, value| {
         matches!(&**key, "apiVersion" | "kind" | "metadata") || mask_field(key, value, &masks)
     });
@@ -52,7 +52,7 @@ fn mask_field(key: &str, value: &mut Value, masks: &[&str]) -> bool {
     let own = masks.iter().map(|mask| mask.splitn(2, '.'));
     let own = own.filter_map(|mut steps| (steps.next()? == key).then(|| steps.next()));
     let rests: Vec<Option<&str>> = own.collect();
-    mask(value, &Vec::from_iter(rests.iter().flatten().copied()));
+    mask(value, &rests.iter().flatten().copied().collect::<Vec<_>>());
     masks.is_empty() || !rests.is_empty()
 }
 

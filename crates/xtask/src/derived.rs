@@ -80,7 +80,11 @@ pub(crate) fn between(
     text: &str,
     part: &str,
 ) -> Result<String> {
-    let marks = |mark: &str| Vec::from_iter(text.match_indices(mark).map(|(at, _)| at));
+    let marks = |mark: &str| {
+        text.match_indices(mark)
+            .map(|(at, _)| at)
+            .collect::<Vec<_>>()
+    };
     match (marks(begin).as_slice(), marks(end).as_slice()) {
         ([at], [to]) if at < to => Ok(format!("{}{begin}\n{part}{}", &text[..*at], &text[*to..])),
         _ => bail!("{file} must have the line `{begin}` and, below it, `{end}`, once each"),

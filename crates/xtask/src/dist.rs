@@ -310,7 +310,10 @@ pub(crate) fn is_installed(target: &str) -> Result<bool> {
 /// Returns the SHA-256 digest of some bytes, as hexadecimal digits.
 pub(crate) fn sha256(bytes: impl AsRef<[u8]>) -> String {
     let digits = Sha256::digest(bytes).into_iter();
-    Vec::from_iter(digits.map(|byte| format!("{byte:02x}"))).concat()
+    digits
+        .map(|byte| format!("{byte:02x}"))
+        .collect::<Vec<_>>()
+        .concat()
 }
 
 /// Returns the SHA-256 digest of a file.

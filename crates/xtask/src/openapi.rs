@@ -101,7 +101,7 @@ fn reduced(types: &BTreeMap<String, Value>, version: &str) -> Result<String> {
 
 fn lines(entries: impl Iterator<Item = (String, Value)>) -> String {
     let lines = entries.map(|(name, value)| format!("{}: {value}", json!(name)));
-    Vec::from_iter(lines).join(",\n")
+    lines.collect::<Vec<_>>().join(",\n")
 }
 
 /// Returns the API version of the schema, if it belongs to the kind.

@@ -129,7 +129,9 @@ fn copy_home(resolved: &Metadata, to: &Path) -> Result<()> {
         }
     }
     let packages = resolved.packages.iter();
-    let packages = Vec::from_iter(packages.map(|it| format!("{}-{}", it.name, it.version)));
+    let packages: Vec<_> = packages
+        .map(|it| format!("{}-{}", it.name, it.version))
+        .collect();
     for folder in ["registry/index", "registry/cache"] {
         // If the folder does not exist, Cargo downloads everything.
         for file in WalkDir::new(from.join(folder)).into_iter().flatten() {

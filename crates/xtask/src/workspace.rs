@@ -47,7 +47,12 @@ pub(crate) fn select<'a>(workspace: &'a Workspace, names: &[String]) -> Result<V
         return Ok(workspace.policies.iter().collect());
     }
     let select = |name: &String| {
-        let known = Vec::from_iter(workspace.policies.iter().map(|it| &*it.name)).join(", ");
+        let known = workspace
+            .policies
+            .iter()
+            .map(|it| &*it.name)
+            .collect::<Vec<_>>()
+            .join(", ");
         let unknown = format!("there is no policy `{name}`; there are: {known}");
         workspace.policy(name).context(unknown)
     };

@@ -110,7 +110,7 @@ pub(crate) fn run_helm(
     let helm = on_path("helm").ok_or_else(|| NO_HELM.to_owned())?;
     let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
     let defaults = options.replaces_defaults.then(|| "values.yaml".into());
-    let left_out = Vec::from_iter(options.left_out.iter().cloned().chain(defaults));
+    let left_out: Vec<_> = options.left_out.iter().cloned().chain(defaults).collect();
     let chart = without(chart, &left_out, &scratch.path().join("chart"))
         .map_err(|error| error.to_string())?;
 

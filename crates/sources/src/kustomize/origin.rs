@@ -117,13 +117,13 @@ impl BuiltFrom {
         let depth = |best: &Option<(usize, Spot)>| best.as_ref().map(|(depth, _)| *depth);
         let mut is_patched = false;
         // Patches repeat these fields to name their object.
-        const IDENTITY: [&str; 4] = [
+        let identity = [
             "/apiVersion",
             "/kind",
             "/metadata/name",
             "/metadata/namespace",
         ];
-        let is_identity = IDENTITY.contains(&pointer);
+        let is_identity = identity.contains(&pointer);
         for patch in self.patches.iter().filter(|_| !is_identity) {
             let Some((found, is_whole, spot)) = patch.find(object, &names, pointer) else {
                 continue;

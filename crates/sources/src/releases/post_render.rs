@@ -349,7 +349,10 @@ impl Changes {
             !only_patches || kinds.iter().any(|kind| kind.as_deref().is_none_or(is_kind))
         };
         let (chosen, others): (Vec<_>, Vec<_>) = objects.iter().cloned().partition(is_for);
-        let values = Vec::from_iter(chosen.iter().map(|object| Value::clone(&object.value)));
+        let values: Vec<_> = chosen
+            .iter()
+            .map(|object| Value::clone(&object.value))
+            .collect();
 
         let mut patched = Vec::new();
         for (index, value) in patch(&values, &fields, &self.folder)? {

@@ -198,7 +198,10 @@ impl<'a> Repository<'a> {
         let root = root.or_else(|| own.parent().map(Path::to_owned))?;
         let path = path.trim_start_matches('/');
         // A part of a repository may lie in a folder of another one.
-        let folders = Vec::from_iter(own.ancestors().filter(|folder| folder.starts_with(&root)));
+        let folders: Vec<_> = own
+            .ancestors()
+            .filter(|folder| folder.starts_with(&root))
+            .collect();
         let mut paths = folders.iter().rev().map(|folder| folder.join(path));
         paths.find_map(|path| Self::inside(&root, &path))
     }

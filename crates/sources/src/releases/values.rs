@@ -276,7 +276,7 @@ fn keys(name: &str) -> Vec<Step> {
                     keys.push(Step::Field(std::mem::take(&mut field)));
                 }
                 if character == '[' {
-                    let index = String::from_iter(characters.by_ref().take_while(|it| *it != ']'));
+                    let index: String = characters.by_ref().take_while(|it| *it != ']').collect();
                     keys.push(Step::Item(index.parse().unwrap_or_default()));
                 }
             }

@@ -58,7 +58,10 @@ pub(super) fn with_policies(schema: &str, policies: &[Policy]) -> Result<String>
 pub(super) fn of_checker(chart: &str, policies: &[Policy]) -> Result<String> {
     let chart: Value = serde_json::from_str(chart).context("values.schema.json cannot be read")?;
     let of = |policy: &Policy| object((policy.entry.settings)(), settings::schema);
-    let settings = Map::from_iter(policies.iter().map(|it| (it.name.clone(), of(it))));
+    let settings: Map<_, _> = policies
+        .iter()
+        .map(|it| (it.name.clone(), of(it)))
+        .collect();
     let text = |description: &str| json!({ "type": "string", "description": description });
     let suppression = json!({
         "type": "object",

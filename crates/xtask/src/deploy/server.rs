@@ -33,7 +33,11 @@ pub(crate) fn run(args: &Args) -> Result<()> {
     let default = workspace.target.join("policies");
     let modules = fs::canonicalize(args.modules.as_ref().unwrap_or(&default))
         .context("there are no modules; make modules builds them")?;
-    let mut absent = Vec::from_iter(workspace.policies.iter().map(|policy| &*policy.name));
+    let mut absent: Vec<_> = workspace
+        .policies
+        .iter()
+        .map(|policy| &*policy.name)
+        .collect();
     absent.retain(|name| !modules.join(format!("{name}.wasm")).is_file());
     let (folder, absent) = (files::utf8(&modules)?, absent.join(", "));
     ensure!(

@@ -43,7 +43,7 @@ fn part(policy: &Entry) -> Result<String> {
     // A subresource needs its own rule: the audit scanner cannot list it, and skips rules without CREATE.
     let rule_of = |target: &Target| {
         let served = resources.equivalents(target.group, "v1", target.kind);
-        let mut versions = Vec::from_iter(served.iter().map(|it| it.version.to_string()));
+        let mut versions: Vec<_> = served.iter().map(|it| it.version.to_string()).collect();
         versions.sort();
         (
             target.group,
@@ -57,15 +57,24 @@ fn part(policy: &Entry) -> Result<String> {
         let (group, versions, subresource, operations) = rule_of(&targets[0]);
         let group = if group.is_empty() { "\"\"" } else { group };
         let below = subresource.map_or(String::new(), |name| format!("/{name}"));
-        let names = Vec::from_iter(targets.iter().map(|it| format!("{}{below}", it.resource)));
-        let operations = Vec::from_iter(operations.iter().map(|operation| operation.as_str()));
+        let names: Vec<_> = targets
+            .iter()
+            .map(|it| format!("{}{below}", it.resource))
+            .collect();
+        let operations: Vec<_> = operations
+            .iter()
+            .map(|operation| operation.as_str())
+            .collect();
         writeln!(text, "- apiGroups: [{group}]")?;
         writeln!(text, "  apiVersions: [{}]", versions.join(", "))?;
         writeln!(text, "  resources: [{}]", names.join(", "))?;
         writeln!(text, "  operations: [{}]", operations.join(", "))?;
     }
     let whole = policy.targets.iter().filter(|it| it.subresource.is_none());
-    let kinds = Vec::from_iter(whole.map(|target| target.kind)).join(", ");
+    let kinds = whole
+        .map(|target| target.kind)
+        .collect::<Vec<_>>()
+        .join(", ");
     writeln!(text, "mutating: {}", policy.mutates)?;
     writeln!(text, "annotations:\n  io.artifacthub.resources: {kinds}")?;
     Ok(text)

@@ -62,7 +62,7 @@ const GUEST_CRATES: [&str; 9] = [
 
 /// Returns the packages that `cargo metadata` names with these options.
 fn packages(options: &[&str]) -> Vec<Package> {
-    let options = Vec::from_iter(options.iter().map(ToString::to_string));
+    let options: Vec<_> = options.iter().map(ToString::to_string).collect();
     let mut command = MetadataCommand::new();
     command.current_dir(root()).other_options(options);
     command.exec().expect("cargo metadata").packages
@@ -246,7 +246,7 @@ fn every_crate_has_a_licence_that_we_may_link() {
     assert!(packages.len() > 100, "{} packages", packages.len());
     packages.retain(|package| !may_be_linked(package.license.as_deref()));
     let line = |package: &Package| format!("{}: {:?}", package.name, package.license);
-    none(&Vec::from_iter(packages.iter().map(line)));
+    none(&packages.iter().map(line).collect::<Vec<_>>());
 }
 
 fn may_be_linked(licence: Option<&str>) -> bool {

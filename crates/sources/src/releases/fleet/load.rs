@@ -64,7 +64,10 @@ pub(crate) fn apply_git_repos(
             }
             continue;
         };
-        let own = Vec::from_iter(git_repos.iter().filter(|own| own.has(&bundle.folder)));
+        let own: Vec<_> = git_repos
+            .iter()
+            .filter(|own| own.has(&bundle.folder))
+            .collect();
         let overrides = bundle.own_clusters();
         let reaching = own.iter().filter(|own| {
             let mut clusters = overrides.as_ref().unwrap_or(&own.targets).iter();

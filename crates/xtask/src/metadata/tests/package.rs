@@ -67,7 +67,11 @@ fn a_manifest_that_describes_no_policy_is_refused() {
 fn a_workspace_has_the_policies_of_its_folder_and_a_module_no_path_of_a_machine() {
     let mut metadata = crate::workspace::described(".".as_ref()).unwrap();
     let workspace = Workspace::from_cargo_metadata(&metadata).unwrap();
-    let names = Vec::from_iter(workspace.policies.iter().map(|policy| &*policy.name));
+    let names: Vec<_> = workspace
+        .policies
+        .iter()
+        .map(|policy| &*policy.name)
+        .collect();
     assert!(
         names.contains(&"odd-replicas") && !names.contains(&"builtin") && names.is_sorted(),
         "{names:?}"
