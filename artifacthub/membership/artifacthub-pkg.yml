@@ -1,4 +1,4 @@
-# The Artifact Hub package of policies/membership. Written by `cargo xtask generate`, from the files of that folder and CHANGELOG.md.
+# The Artifact Hub package of policies/membership. Written by `cargo xtask generate`, from the files of that directory and CHANGELOG.md.
 version: "0.1.0"
 name: membership
 displayName: Membership
