@@ -1,13 +1,14 @@
 //! Reads the files of the catalogue, checks them, and puts the systems into the order of recognition.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
 use serde::de::DeserializeOwned;
+use toml::Value;
 
 use crate::glob;
-use crate::schema::{Model, Source, System};
+use crate::schema::{Condition, Model, Name, Place, Rule, System};
 
 /// Returns the systems of the files in `folder`, in the order in which they are tried.
 ///
@@ -27,23 +28,38 @@ pub(crate) fn read(folder: &Path) -> Result<Vec<System>, String> {
 
     for system in &systems {
         check_order(system, &systems)
+            .and_then(|()| check_program(system, &systems))
             .map_err(|problem| format!("catalogue/{}.toml: {problem}", system.id))?;
     }
     sorted(systems)
 }
 
 fn read_file(path: &Path, id: &str) -> Result<System, String> {
-    let mut system: System = parse(path)?;
+    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
+    let mut system: System = parse(&text)?;
     id.clone_into(&mut system.id);
 
-    check_sources(&system.sources, system.cited())?;
+    check_sources(&system, &parse(&text)?)?;
+    system.rule.iter().try_for_each(check_rule)?;
+    if system.group.is_some() && system.model == Model::None {
+        return Err("a system that does not vote has no groups".to_owned());
+    }
+    if system
+        .founds
+        .iter()
+        .any(|it| matches!(it.name, Name::Label(_)))
+    {
+        return Err("`founds` needs one of flag, env and key".to_owned());
+    }
+    let is_relative = |place: &Place| matches!(place, Place::Path(path) if !path.starts_with('/'));
+    if system.data.iter().any(|data| is_relative(&data.place)) {
+        return Err("the path of a data directory must be absolute".to_owned());
+    }
     Ok(system)
 }
 
-/// Returns the content of a TOML file.
-fn parse<T: DeserializeOwned>(path: &Path) -> Result<T, String> {
-    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
-    toml::from_str(&text).map_err(|error| {
+fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+    toml::from_str(text).map_err(|error| {
         // Cargo shows only one line of an error.
         let before = error.span().map_or("", |span| &text[..span.start]);
         format!("line {}: {}", before.split('\n').count(), error.message())
@@ -51,12 +67,18 @@ fn parse<T: DeserializeOwned>(path: &Path) -> Result<T, String> {
 }
 
 /// Checks that the source of each fact exists, and that each source belongs to a fact.
-fn check_sources<'a>(
-    sources: &'a BTreeMap<String, Source>,
-    cited: impl IntoIterator<Item = &'a String>,
-) -> Result<(), String> {
-    let known: BTreeSet<&String> = sources.keys().collect();
-    let cited: BTreeSet<&String> = cited.into_iter().collect();
+fn check_sources(system: &System, file: &Value) -> Result<(), String> {
+    let (mut cited, mut open) = (BTreeSet::new(), vec![("", file)]);
+    while let Some((key, value)) = open.pop() {
+        match value {
+            Value::String(name) if matches!(key, "source" | "sources") => drop(cited.insert(name)),
+            Value::Array(items) => open.extend(items.iter().map(|item| (key, item))),
+            Value::Table(table) => open.extend(table.iter().map(|(key, it)| (key.as_str(), it))),
+            _ => {}
+        }
+    }
+
+    let known: BTreeSet<&String> = system.sources.keys().collect();
     if let Some(missing) = cited.difference(&known).next() {
         return Err(format!("[sources] has no entry {missing}"));
     }
@@ -64,6 +86,37 @@ fn check_sources<'a>(
         Some(unused) => Err(format!("no fact cites the source {unused}")),
         None => Ok(()),
     }
+}
+
+fn check_rule(rule: &Rule) -> Result<(), String> {
+    let conditions = || [&rule.all, &rule.when, &rule.unless].into_iter().flatten();
+    if rule.images.is_empty() && rule.all.is_empty() && rule.when.is_empty() {
+        Err("a rule without images needs conditions".to_owned())
+    } else if rule.source.is_none() && conditions().next().is_some() {
+        Err(format!(
+            "the conditions for {:?} have no source",
+            rule.images
+        ))
+    } else if conditions().any(|it| matches!(it, Condition::Several { several: false })) {
+        Err("`several` can only be true".to_owned())
+    } else {
+        Ok(())
+    }
+}
+
+/// Checks that only one file has the facts about a program.
+fn check_program(system: &System, all: &[System]) -> Result<(), String> {
+    let Some(id) = &system.same_program_as else {
+        return Ok(());
+    };
+    if system.start.is_some() || !system.image.is_empty() || !system.setting.is_empty() {
+        return Err(format!(
+            "`start`, `image` and `setting` belong into {id}.toml"
+        ));
+    }
+    let has_facts = |other: &System| other.id == *id && other.same_program_as.is_none();
+    let problem = format!("`same_program_as` names {id}, which is no system with facts of its own");
+    all.iter().any(has_facts).then_some(()).ok_or(problem)
 }
 
 /// Checks that the files say which system counts if two of them share an image.

@@ -66,8 +66,10 @@ pub(crate) struct System {
     pub(crate) copying: Option<Copying>,
     #[serde(default)]
     pub(crate) data: Vec<Data>,
-    /// Why a system that votes has no `data`.
+    /// Why it has no data that must survive.
     pub(crate) no_data: Option<String>,
+    /// Why it has no `data`, although its members keep some.
+    pub(crate) unknown_data: Option<String>,
     pub(crate) needs_data: Option<NeedsData>,
     pub(crate) restart: Option<Restart>,
     /// Why its members may keep no data that must survive.
@@ -107,48 +109,6 @@ pub(crate) struct System {
     pub(crate) needs_failover: bool,
 }
 
-impl System {
-    /// Returns the sources of all its facts.
-    pub(crate) fn cited(&self) -> Vec<&String> {
-        let mut sources = vec![&self.source];
-        sources.extend(self.rule.iter().filter_map(|rule| rule.source.as_ref()));
-        sources.extend(
-            self.membership
-                .iter()
-                .chain(self.setting.values().flat_map(|setting| &setting.names))
-                .chain(&self.heap)
-                .map(|setting| &setting.source),
-        );
-        sources.extend(self.default_heap.iter().map(|heap| &heap.source));
-        sources.extend(self.founds.iter().map(|founds| &founds.source));
-        sources.extend(self.probe.iter().map(|probe| &probe.source));
-        sources.extend(self.liveness.iter().map(|liveness| &liveness.source));
-        sources.extend(self.copying.iter().map(|copying| &copying.source));
-        sources.extend(self.data.iter().map(|data| &data.source));
-        sources.extend(self.restart.iter().map(|restart| &restart.source));
-        sources.extend(self.needs_data.iter().map(|needs_data| &needs_data.source));
-        sources.extend(self.port.iter().map(|port| &port.source));
-        sources.extend(self.resource.iter().map(|resource| &resource.source));
-        let defaults = self.setting.values().flat_map(|setting| &setting.default);
-        sources.extend(defaults.map(|default| &default.source));
-        sources.extend(self.start.iter().flat_map(|start| &start.sources));
-        sources.extend(self.image.iter().flat_map(|image| &image.sources));
-        sources.extend(self.static_pod.iter().map(|pod| &pod.source));
-        sources.extend(self.refusable.iter().map(|command| &command.source));
-        sources.extend(self.waits_for_all.iter().map(|request| &request.source));
-
-        sources.extend(self.cluster.iter().map(|sign| &sign.source));
-        sources.extend(self.fault.iter().map(|fault| &fault.source));
-        sources.extend(self.doubt.iter().map(|doubt| &doubt.source));
-        sources.extend(self.copies.iter().map(|copies| &copies.source));
-        sources.extend(self.votes.iter().flat_map(|votes| &votes.sources));
-        sources.extend(self.kept.iter().flat_map(|kept| &kept.sources));
-        sources.extend(self.private_file.iter().map(|file| &file.source));
-        sources.extend(self.memory.iter().map(|memory| &memory.source));
-        sources
-    }
-}
-
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Model {
@@ -173,20 +133,22 @@ pub(crate) struct Rule {
 }
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Condition {
-    pub(crate) word: Option<String>,
-    pub(crate) program: Option<String>,
-    pub(crate) line: Option<String>,
-    pub(crate) env: Option<String>,
-    pub(crate) is: Option<String>,
-    #[serde(default)]
-    pub(crate) lacks: Vec<String>,
-    pub(crate) name: Option<String>,
-    pub(crate) port: Option<u16>,
-    pub(crate) mount: Option<String>,
-    #[serde(default)]
-    pub(crate) several: bool,
+#[serde(untagged, deny_unknown_fields)]
+#[serde(
+    expecting = "a condition is `word`, `program`, `line`, `env`, `name`, `port`, `mount` or `several`; `line` and `env` can have `lacks`, and `env` can have `is`"
+)]
+pub(crate) enum Condition {
+    Word { word: String },
+    Program { program: String },
+    Line { line: String },
+    LineLacks { line: String, lacks: Vec<String> },
+    Env { env: String },
+    EnvIs { env: String, is: String },
+    EnvLacks { env: String, lacks: Vec<String> },
+    Name { name: String },
+    Port { port: u16 },
+    Mount { mount: String },
+    Several { several: bool },
 }
 
 /// An image found in a published manifest or chart.
@@ -214,14 +176,22 @@ pub(crate) struct Seen {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Setting {
-    pub(crate) flag: Option<String>,
-    pub(crate) env: Option<String>,
-    pub(crate) key: Option<String>,
-    pub(crate) label: Option<String>,
+    #[serde(flatten)]
+    pub(crate) name: Name,
     /// For `membership`: a member that this list leaves out does not start.
     #[serde(default)]
     pub(crate) all: bool,
     pub(crate) source: String,
+}
+
+/// The name of a setting.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Name {
+    Flag(String),
+    Env(String),
+    Key(String),
+    Label(String),
 }
 
 /// The heap that an image sets if nothing else does.
@@ -238,9 +208,8 @@ pub(crate) struct DefaultHeap {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Founds {
-    pub(crate) flag: Option<String>,
-    pub(crate) env: Option<String>,
-    pub(crate) key: Option<String>,
+    #[serde(flatten)]
+    pub(crate) name: Name,
     pub(crate) is: String,
     pub(crate) source: String,
 }
@@ -257,9 +226,8 @@ pub(crate) enum Asks {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Probe {
-    pub(crate) http: Option<String>,
-    pub(crate) exec: Option<String>,
-    pub(crate) port: Option<u16>,
+    #[serde(flatten)]
+    pub(crate) handler: Handler,
     pub(crate) asks: Asks,
     #[serde(default)]
     pub(crate) alone: bool,
@@ -294,16 +262,33 @@ pub(crate) struct Liveness {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Data {
-    pub(crate) path: Option<String>,
-    pub(crate) flag: Option<String>,
-    pub(crate) env: Option<String>,
-    pub(crate) key: Option<String>,
+    #[serde(flatten)]
+    pub(crate) place: Place,
     /// The image that keeps it there, unless a setting says otherwise.
     pub(crate) image: Option<String>,
     /// Each member makes a folder of its own there.
     #[serde(default)]
     pub(crate) own: bool,
     pub(crate) source: String,
+}
+
+/// A directory, or the setting that names it.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Place {
+    Path(String),
+    Flag(String),
+    Env(String),
+    Key(String),
+}
+
+/// The request or the command of a probe.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Handler {
+    Http(String),
+    Exec(String),
+    Port(u16),
 }
 
 /// The failure if a member comes back without its data.
@@ -446,21 +431,37 @@ pub(crate) struct WaitsForAll {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum Sign {
     Set(Vec<String>),
-    Value { of: Vec<String>, is: Vec<String> },
+    Value { of: Vec<String>, is: Globs },
     On(Vec<String>),
     Above { of: Vec<String>, limit: u32 },
     AboveMembers(Vec<String>),
     PodAddress(Vec<String>),
-    Command(Vec<String>),
-    OnStop(Vec<String>),
-    Runs(Vec<String>),
-    FoundsWithFewer(Vec<String>),
-    Text(Vec<String>),
-    Setup(Vec<String>),
-    Exec(Vec<String>),
-    Image(Vec<String>),
+    Command(Globs),
+    OnStop(Globs),
+    Runs(Globs),
+    FoundsWithFewer(Globs),
+    Text(Globs),
+    Setup(Globs),
+    Exec(Globs),
+    Image(Globs),
     All(Vec<Sign>),
     FewerThan(u32),
+}
+
+/// Patterns in lower case.
+#[derive(Deserialize)]
+#[serde(try_from = "Vec<String>")]
+pub(crate) struct Globs(pub(crate) Vec<String>);
+
+impl TryFrom<Vec<String>> for Globs {
+    type Error = String;
+
+    fn try_from(globs: Vec<String>) -> Result<Self, String> {
+        match globs.iter().find(|glob| glob.to_lowercase() != **glob) {
+            Some(glob) => Err(format!("write {glob} in lower case")),
+            None => Ok(Self(globs)),
+        }
+    }
 }
 
 /// Evidence that the members form one system.

@@ -71,13 +71,20 @@ impl<'a> Evidence<'a> {
 }
 
 impl Rule {
+    fn has_image(&self, repository: &str) -> bool {
+        let mut patterns = self.images.iter();
+        patterns.any(|pattern| is_repository(pattern, repository))
+    }
+
     fn fits(&self, evidence: &Evidence<'_>) -> bool {
-        self.all.iter().all(|condition| condition.holds(evidence))
-            && (self.when.is_empty() || self.when.iter().any(|condition| condition.holds(evidence)))
-            && !self
-                .unless
-                .iter()
-                .any(|condition| condition.holds(evidence))
+        self.allows(evidence, |condition| condition.holds(evidence))
+    }
+
+    /// Returns whether `is_met` accepts the conditions that the rule needs, and none holds that it forbids.
+    fn allows(&self, evidence: &Evidence<'_>, is_met: impl Fn(&Condition) -> bool) -> bool {
+        self.all.iter().all(&is_met)
+            && (self.when.is_empty() || self.when.iter().any(&is_met))
+            && !self.unless.iter().any(|it| it.holds(evidence))
     }
 }
 
@@ -138,11 +145,7 @@ pub fn system_of(container: &ContainerFacts<'_>) -> Option<&'static System> {
     // No runtime accepts a longer one, and a hostile one is longer by far.
     let repository =
         Some(repository(container.image)).filter(|repository| repository.len() <= 255)?;
-    let has_image = |rule: &Rule| {
-        rule.images
-            .iter()
-            .any(|pattern| is_repository(pattern, repository))
-    };
+    let has_image = |rule: &Rule| rule.has_image(repository);
     let evidence = Evidence::new(container);
     let matching = |is_meant: &dyn Fn(&Rule) -> bool| -> Vec<&'static System> {
         let fits = |rule: &Rule| is_meant(rule) && rule.fits(&evidence);
@@ -166,11 +169,7 @@ pub fn system_of(container: &ContainerFacts<'_>) -> Option<&'static System> {
 /// Returns whether a mounted script can change the answer of [`system_of`]: it can unless the image alone names a single system.
 pub(crate) fn depends_on_scripts(container: &ContainerFacts<'_>) -> bool {
     let repository = repository(container.image);
-    let has_image = |rule: &&Rule| {
-        rule.images
-            .iter()
-            .any(|pattern| is_repository(pattern, repository))
-    };
+    let has_image = |rule: &&Rule| rule.has_image(repository);
     let mut rules = SYSTEMS
         .iter()
         .flat_map(|system| system.rules)
@@ -204,11 +203,7 @@ pub fn depends_on_configuration(
         _ => false,
     };
     let may_hold = |condition: &Condition| is_open(condition) || condition.holds(&evidence);
-    let has_image = |rule: &&Rule| {
-        rule.images
-            .iter()
-            .any(|pattern| is_repository(pattern, repository))
-    };
+    let has_image = |rule: &&Rule| rule.has_image(repository);
     let is_alike = |rule: &&Rule| {
         rule.images.is_empty()
             && rule
@@ -222,14 +217,7 @@ pub fn depends_on_configuration(
         if rule.fits(&evidence) && !rule.unless.iter().any(is_open) {
             return false;
         }
-        let is_possible = rule.all.iter().all(may_hold)
-            && (rule.when.is_empty() || rule.when.iter().any(may_hold));
-        if is_possible
-            && !rule
-                .unless
-                .iter()
-                .any(|condition| condition.holds(&evidence))
-        {
+        if rule.allows(&evidence, may_hold) {
             return true;
         }
     }

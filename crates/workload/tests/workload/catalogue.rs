@@ -1,11 +1,10 @@
-//! The catalogue against image names from published manifests, and its page in the documentation.
+//! The catalogue against image names from published manifests.
 
 #![expect(clippy::unwrap_used, reason = "helpers of tests fail as tests do")]
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
+
 use std::path::PathBuf;
-use std::{env, fs};
 
 use serde_json::{Value, json};
 use workload::catalogue::{
@@ -18,11 +17,11 @@ use workload::glob;
 
 use crate::{files, schema};
 
-fn here(path: &str) -> PathBuf {
+pub(crate) fn here(path: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-fn data() -> Vec<schema::System> {
+pub(crate) fn data() -> Vec<schema::System> {
     files::read(&here("catalogue")).unwrap()
 }
 
@@ -197,13 +196,8 @@ fn a_mirror_has_the_same_image_and_another_vendor_does_not() {
 fn the_statics_are_the_file() {
     let data = data();
     assert_eq!(SYSTEMS.len(), data.len());
-    assert!(
-        SYSTEMS
-            .iter()
-            .filter(|system| system.model == Model::Majority)
-            .count()
-            >= 15
-    );
+    let voting = SYSTEMS.iter().filter(|it| it.model == Model::Majority);
+    assert!(voting.count() >= 15);
     assert!(SYSTEMS.len() >= 25);
     for (built, row) in SYSTEMS.iter().zip(&data) {
         assert_eq!(
@@ -218,26 +212,12 @@ fn the_statics_are_the_file() {
         );
         assert!(std::ptr::eq(system(&row.id).unwrap(), built));
         let patterns: Vec<_> = row.rule.iter().flat_map(|rule| &rule.images).collect();
-        assert_eq!(
-            built
-                .rules
-                .iter()
-                .flat_map(|rule| rule.images)
-                .collect::<Vec<_>>(),
-            patterns
-        );
-        assert_eq!(
-            built
-                .health()
-                .liveness
-                .as_ref()
-                .map(|liveness| liveness.advised),
-            row.liveness.as_ref().map(|row| row.advised)
-        );
-        assert_eq!(
-            (built.membership.len(), built.heap().len()),
-            (row.membership.len(), row.heap.len())
-        );
+        let built_patterns = built.rules.iter().flat_map(|rule| rule.images);
+        assert_eq!(Vec::from_iter(built_patterns), patterns);
+        let advised = built.health().liveness.as_ref().map(|it| it.advised);
+        assert_eq!(advised, row.liveness.as_ref().map(|it| it.advised));
+        assert_eq!(built.membership.len(), row.membership.len());
+        assert_eq!(built.heap().len(), row.heap.len());
         assert_eq!(built.health().probes.len(), row.probe.len());
         assert_eq!(built.custom_resources.len(), row.resource.len());
     }
@@ -268,6 +248,7 @@ fn each_system_is_explained_in_short_sentences() {
         for text in [
             Some(&system.why),
             system.no_data.as_ref(),
+            system.unknown_data.as_ref(),
             system.may_be_temporary.as_ref(),
         ]
         .into_iter()
@@ -448,22 +429,14 @@ fn a_pattern_is_matched_against_the_last_segments() {
 fn words_are_found_inside_scripts_and_only_whole() {
     let consul =
         |command: Value| id_of(&json!({ "image": "hashicorp/consul", "command": command }));
-    assert_eq!(
-        consul(json!([
-            "/bin/sh",
-            "-ec",
-            "exec consul agent \\\n  -server \\\n  -ui"
-        ])),
-        Some("consul")
-    );
-    assert_eq!(
-        consul(json!(["sh", "-c", "consul agent \"-server\""])),
-        Some("consul")
-    );
-    assert_eq!(
-        consul(json!(["sh", "-c", "consul agent -server;"])),
-        Some("consul")
-    );
+    for script in [
+        "exec consul agent \\\n  -server \\\n  -ui",
+        "consul agent \"-server\"",
+        "consul agent -server;",
+    ] {
+        assert_eq!(consul(json!(["sh", "-c", script])), Some("consul"));
+        assert_eq!(consul(json!(["/bin/sh", "-ec", script])), Some("consul"));
+    }
     assert_eq!(consul(json!(["consul", "agent", "-server-name=x"])), None);
     assert_eq!(consul(json!(["consul", "agent", "x-server"])), None);
     // A broker's script that asks ZooKeeper with `zookeeper-shell` is no ZooKeeper.
@@ -500,25 +473,22 @@ fn the_environment_is_read_as_the_kubelet_does() {
     // The value is not known here.
     let elsewhere = json!({ "name": "KAFKA_CFG_PROCESS_ROLES", "valueFrom": { "configMapKeyRef": { "name": "a", "key": "b" } } });
     assert_eq!(kafka(json!([role("controller"), elsewhere])), None);
+
     let elastic = |env: Value| id_of(&json!({ "image": "elasticsearch:8.1.0", "env": env }));
-    assert_eq!(
-        elastic(json!([])),
-        Some("elasticsearch-master"),
-        "all roles by default"
-    );
-    assert_eq!(
-        elastic(json!([{ "name": "node.roles" }])),
-        Some("elasticsearch-data"),
-        "an empty list: coordinating only"
-    );
-    assert_eq!(
-        elastic(json!([{ "name": "node.roles", "value": "data,ingest" }])),
-        Some("elasticsearch-data")
-    );
-    assert_eq!(
-        elastic(json!([{ "name": "discovery.type", "value": "single-node" }])),
-        Some("elasticsearch-single")
-    );
+    // It has all roles by default, and only coordinates with an empty list.
+    assert_eq!(elastic(json!([])), Some("elasticsearch-master"));
+    for (name, value, expected) in [
+        ("node.roles", None, "elasticsearch-data"),
+        ("node.roles", Some("data,ingest"), "elasticsearch-data"),
+        (
+            "discovery.type",
+            Some("single-node"),
+            "elasticsearch-single",
+        ),
+    ] {
+        let env = json!([{ "name": name, "value": value }]);
+        assert_eq!(elastic(env), Some(expected), "{name} {value:?}");
+    }
 }
 
 #[test]
@@ -623,55 +593,38 @@ fn probes_that_ask_the_quorum_are_told_from_those_that_do_not() {
             .find(|probe| fits(probe.handler))
             .map(|probe| probe.asks)
     };
-    assert_eq!(http("etcd", "/livez"), Some(Asks::Member));
-    assert_eq!(http("etcd", "/health"), Some(Asks::Quorum));
-    assert_eq!(
-        http("etcd", "/health?serializable=true"),
-        Some(Asks::Member)
-    );
-    // kubeadm wrote this from 1.25 to 1.30.
-    assert_eq!(
-        http("etcd", "/health?exclude=NOSPACE&serializable=true"),
-        Some(Asks::Member)
-    );
-    assert_eq!(
-        http("etcd", "/health?exclude=NOSPACE&serializable=false"),
-        Some(Asks::Quorum)
-    );
-    assert_eq!(http("etcd", "/readyz"), Some(Asks::Quorum));
-    assert_eq!(http("cockroachdb", "/health"), Some(Asks::Member));
-    assert_eq!(http("cockroachdb", "/health?ready=1"), Some(Asks::Quorum));
-    assert_eq!(http("rqlite", "/readyz?noleader"), Some(Asks::Member));
-    assert_eq!(http("zookeeper", "/anything"), None);
-    assert!(
-        !system("cockroachdb")
-            .unwrap()
-            .health()
-            .liveness
-            .as_ref()
-            .unwrap()
-            .advised
-    );
-    assert!(
-        system("zookeeper")
-            .unwrap()
-            .heap()
-            .contains(&Setting::Env("ZK_HEAP_SIZE"))
-    );
+    let (member, quorum) = (Some(Asks::Member), Some(Asks::Quorum));
+    for (id, path, expected) in [
+        ("etcd", "/livez", member),
+        ("etcd", "/health", quorum),
+        ("etcd", "/health?serializable=true", member),
+        // kubeadm wrote this from 1.25 to 1.30.
+        ("etcd", "/health?exclude=NOSPACE&serializable=true", member),
+        ("etcd", "/health?exclude=NOSPACE&serializable=false", quorum),
+        ("etcd", "/readyz", quorum),
+        ("cockroachdb", "/health", member),
+        ("cockroachdb", "/health?ready=1", quorum),
+        ("rqlite", "/readyz?noleader", member),
+        ("zookeeper", "/anything", None),
+    ] {
+        assert_eq!(http(id, path), expected, "{id} {path}");
+    }
+    let liveness = &system("cockroachdb").unwrap().health().liveness;
+    assert!(!liveness.as_ref().unwrap().advised);
+    let heap = system("zookeeper").unwrap().heap();
+    assert!(heap.contains(&Setting::Env("ZK_HEAP_SIZE")));
 }
 
 #[test]
 fn each_system_that_votes_has_a_data_directory_or_a_reason_for_none() {
     for (built, row) in SYSTEMS.iter().zip(&data()) {
-        let has_reason = row
-            .no_data
-            .as_ref()
-            .is_some_and(|reason| !reason.is_empty());
+        let reason = row.no_data.as_ref().xor(row.unknown_data.as_ref());
+        let has_reason = reason.is_some_and(|reason| !reason.is_empty());
         if built.model == Model::Majority {
             assert_ne!(
                 built.storage().is_kept(),
                 has_reason,
-                "{}: needs `data`, or the reason `no_data`",
+                "{}: needs `data`, or the reason `no_data` or `unknown_data`",
                 row.id
             );
         } else {
@@ -698,565 +651,36 @@ fn a_container_names_its_data_directories() {
                 .collect::<Vec<_>>(),
         )
     };
-    let one = |path: &str, is_divided| Some(vec![(path.to_owned(), true, is_divided)]);
-    assert_eq!(
-        directories("etcd", json!({ "args": ["--data-dir=/srv/a/"] })),
-        one("/srv/a", false)
-    );
-    assert_eq!(
-        directories("etcd", json!({ "args": ["-data-dir", "/srv/a"] })),
-        one("/srv/a", false)
-    );
-    assert_eq!(
-        directories("consul", json!({ "args": ["--data-dir=/srv/a"] })),
-        one("/srv/a", false)
-    );
-    assert_eq!(
-        directories(
-            "etcd",
-            json!({ "command": ["sh", "-c", "etcd --data-dir=\"/a\""] })
-        ),
-        one("/a", false)
-    );
-    assert_eq!(
-        directories("etcd", json!({ "args": ["--data-dir=/data/$(POD)"] })),
-        one("/data", true)
-    );
     let env = json!([{ "name": "DIR", "value": "/srv" }, { "name": "POD", "valueFrom": {} }]);
-    assert_eq!(
-        directories("etcd", json!({ "args": ["--data-dir=$(DIR)"], "env": env })),
-        one("/srv", false)
-    );
-    // Neither the value nor another place is known.
-    assert_eq!(
-        directories("etcd", json!({ "args": ["--data-dir=$(POD)"], "env": env })),
-        None
-    );
-    assert_eq!(
-        directories("etcd", json!({ "args": ["--data-dir=data"] })),
-        None
-    );
+    for (id, args, expected) in [
+        ("etcd", "--data-dir=/srv/a/", Some(("/srv/a", false))),
+        ("etcd", "-data-dir /srv/a", Some(("/srv/a", false))),
+        ("consul", "--data-dir=/srv/a", Some(("/srv/a", false))),
+        ("etcd", "--data-dir=/data/$(POD)", Some(("/data", true))),
+        ("etcd", "--data-dir=/data/$(OTHER)", Some(("/data", true))),
+        ("etcd", "--data-dir=$(DIR)", Some(("/srv", false))),
+        (
+            "cockroachdb",
+            "--store=path=/a,size=1G",
+            Some(("/a", false)),
+        ),
+        // Neither the value nor another place is known.
+        ("etcd", "--data-dir=$(POD)", None),
+        ("etcd", "--data-dir=data", None),
+        ("cockroachdb", "--store=type=mem,size=1G", None),
+    ] {
+        let container = json!({ "args": Vec::from_iter(args.split(' ')), "env": env });
+        let expected = expected.map(|(path, divided)| vec![(path.to_owned(), true, divided)]);
+        assert_eq!(directories(id, container), expected, "{args}");
+    }
+    let script = json!({ "command": ["sh", "-c", "etcd --data-dir=\"/a\""] });
+    let quoted = directories("etcd", script).unwrap();
+    assert_eq!(quoted, [("/a".to_owned(), true, false)]);
     let unknown = json!([{ "name": "ETCD_DATA_DIR", "valueFrom": { "configMapKeyRef": { "name": "a", "key": "b" } } }]);
     assert_eq!(directories("etcd", json!({ "env": unknown })), None);
-    assert_eq!(
-        directories(
-            "cockroachdb",
-            json!({ "args": ["--store=path=/a,size=1G"] })
-        ),
-        one("/a", false)
-    );
-    assert_eq!(
-        directories(
-            "cockroachdb",
-            json!({ "args": ["--store=type=mem,size=1G"] })
-        ),
-        None
-    );
     let usual = directories("cockroachdb", json!({ "env": [{ "name": "A" }] })).unwrap();
     assert_eq!(
         usual,
         [("/cockroach/cockroach-data".to_owned(), false, false)]
     );
-}
-
-#[test]
-fn the_page_in_the_documentation_is_current() {
-    let page = here("../../docs/catalogue.md");
-    let expected = render(&data());
-    if env::var_os("QUORATE_BLESS").is_some() {
-        fs::write(&page, &expected).unwrap();
-    }
-    let found = fs::read_to_string(&page).unwrap_or_default();
-    assert!(
-        found == expected,
-        "docs/catalogue.md is stale: make generate writes it anew"
-    );
-}
-
-/// Returns the page: a table of all systems, then each system with its facts and their sources.
-fn render(data: &[schema::System]) -> String {
-    let mut page = String::from(
-        "# The catalogue\n\n<!-- Written from crates/workload/catalogue by `make generate`. -->\n\n\
-         Quorate knows these systems by the image of a regular container.\n\
-         If the image is not enough, the command, the environment, the ports and the files in ConfigMaps decide.\n\
-         Image patterns match the last segments of the repository, whatever the registry, the tag and the digest.\n\n\
-         `majority` means that more than half of the members must be up.\n\
-         With *groups*, each part of the data has its own group of voting members, so the whole system may have any number.\n\
-         `none` means that the members do not vote.\n\n\
-         If your system is missing, [tell Quorate whether its members vote](concepts.md#who-votes).\n\n\
-         | system | id | model | groups | images |\n|---|---|---|---|---|\n",
-    );
-    for row in data {
-        let group = row
-            .group
-            .map_or_else(|| "-".to_owned(), |size| format!("of {size}"));
-        let images: BTreeSet<_> = row
-            .rule
-            .iter()
-            .flat_map(|rule| &rule.images)
-            .map(|image| format!("`{image}`"))
-            .collect();
-        let images = images.into_iter().collect::<Vec<_>>().join(" ");
-        writeln!(
-            page,
-            "| [{}](#{}) | `{}` | {} | {group} | {images} |",
-            row.name,
-            row.id,
-            row.id,
-            model(row.model)
-        )
-        .unwrap();
-    }
-    for row in data {
-        render_system(&mut page, row);
-    }
-    page
-}
-
-fn model(model: schema::Model) -> &'static str {
-    match model {
-        schema::Model::Majority => "majority",
-        schema::Model::None => "none",
-    }
-}
-
-#[expect(
-    clippy::too_many_lines,
-    reason = "one paragraph for each part of the page"
-)]
-fn render_system(page: &mut String, row: &schema::System) {
-    let cite = |key: &str| format!("([source]({}))", row.sources[key].url);
-    let setting = |fact: &schema::Setting| {
-        let name = [&fact.flag, &fact.env, &fact.key, &fact.label]
-            .into_iter()
-            .flatten()
-            .next()
-            .unwrap();
-        let label = if fact.label.is_some() {
-            "the label "
-        } else {
-            ""
-        };
-        format!("{label}`{name}` {}", cite(&fact.source))
-    };
-    write!(
-        page,
-        "\n## <a id=\"{}\"></a>{}\n\n{} {}\n\n",
-        row.id,
-        row.name,
-        row.why,
-        cite(&row.source)
-    )
-    .unwrap();
-    let mut line = |text: String| writeln!(page, "- {text}").unwrap();
-    for rule in &row.rule {
-        let images: Vec<_> = rule
-            .images
-            .iter()
-            .map(|image| format!("`{image}`"))
-            .collect();
-        let images = if images.is_empty() {
-            "any other image".to_owned()
-        } else {
-            images.join(", ")
-        };
-        let all = conditions("if all of these are true:", &rule.all);
-        let when = conditions("if one of these is true:", &rule.when);
-        let unless = conditions("not if one of these is true:", &rule.unless);
-        let source = rule
-            .source
-            .as_deref()
-            .map_or_else(String::new, |key| format!(" {}", cite(key)));
-        line(format!("Recognised by {images}{source}{all}{when}{unless}"));
-    }
-    for fact in &row.membership {
-        let name = if fact.all {
-            "Members, all of them"
-        } else {
-            "Members"
-        };
-        line(format!("{name}: {}", setting(fact)));
-    }
-    for text in launch_facts(row) {
-        line(text);
-    }
-    if let Some(heap) = &row.default_heap {
-        let schema::DefaultHeap {
-            image,
-            env,
-            mebibytes,
-            source,
-        } = heap;
-        line(format!(
-            "Heap of `{image}` without `{env}`: {mebibytes} MiB {}",
-            cite(source)
-        ));
-    }
-    for founds in &row.founds {
-        let name = founds
-            .flag
-            .as_ref()
-            .or(founds.env.as_ref())
-            .or(founds.key.as_ref())
-            .unwrap();
-        let is = if founds.is.is_empty() {
-            String::new()
-        } else {
-            format!(" is `{}`", founds.is)
-        };
-        line(format!(
-            "Founds a cluster of its own: `{name}`{is} {}",
-            cite(&founds.source)
-        ));
-    }
-    for fact in &row.heap {
-        line(format!("Heap or cache: {}", setting(fact)));
-    }
-    if let Some(liveness) = &row.liveness {
-        let advice = if liveness.advised {
-            "advised"
-        } else {
-            "not advised"
-        };
-        line(format!(
-            "Liveness probe {advice}: {} {}",
-            liveness.note,
-            cite(&liveness.source)
-        ));
-    }
-    for probe in &row.probe {
-        let asks = match probe.asks {
-            schema::Asks::Member => "this member",
-            schema::Asks::Peers => {
-                "this member, which starts only with the others after a failure of all"
-            }
-            schema::Asks::Quorum if probe.alone => "the quorum, but the first member passes alone",
-            schema::Asks::Quorum => "the quorum",
-            schema::Asks::Primary => "whether this member is the primary",
-        };
-        let port = probe.port.map(|port| format!("port {port}"));
-        let handler = [&probe.http, &probe.exec, &port]
-            .into_iter()
-            .flatten()
-            .next()
-            .unwrap();
-        let before = probe
-            .before
-            .as_ref()
-            .map_or_else(String::new, |version| format!(" before {version}"));
-        line(format!(
-            "Probe `{handler}` asks {asks}{before} {}",
-            cite(&probe.source)
-        ));
-    }
-    if let Some(copying) = &row.copying {
-        let commands = copying.exec.join("`, `");
-        line(format!(
-            "Fail while a new member copies data: port checks, `{commands}` {}",
-            cite(&copying.source)
-        ));
-    }
-    for data in &row.data {
-        let place = [&data.path, &data.flag, &data.env, &data.key]
-            .into_iter()
-            .flatten()
-            .next()
-            .unwrap();
-        let image = data
-            .image
-            .as_ref()
-            .map(|image| format!(" of `{image}`"))
-            .unwrap_or_default();
-        line(format!("Data{image}: `{place}` {}", cite(&data.source)));
-    }
-    for text in deciding(row) {
-        line(text);
-    }
-    if row.full_copies {
-        line("Each member has all data, and a new one copies it from the others.".to_owned());
-    }
-    if let Some(reason) = &row.no_data {
-        line(format!("No data that must survive: {reason}"));
-    }
-    if let Some(restart) = &row.restart {
-        line(format!(
-            "After all members have stopped, {}. {}",
-            restart.why,
-            cite(&restart.source)
-        ));
-    }
-    if let Some(needs_data) = &row.needs_data {
-        line(format!(
-            "A member cannot come back without its data: {}. {}",
-            needs_data.why,
-            cite(&needs_data.source)
-        ));
-    }
-    if let Some(reason) = &row.may_be_temporary {
-        line(format!("Its data may be temporary: {reason}"));
-    }
-    for port in &row.port {
-        line(format!(
-            "Port {}{}: {} {}",
-            port.number,
-            if port.peer { ", between members" } else { "" },
-            port.name,
-            cite(&port.source)
-        ));
-    }
-    for resource in &row.resource {
-        line(format!(
-            "Operator: `{}` of `{}` ({}) {}",
-            resource.field,
-            resource.kind,
-            resource.group,
-            cite(&resource.source)
-        ));
-    }
-}
-
-/// Returns the lines about the settings of a system, and about what its images do.
-fn launch_facts(row: &schema::System) -> Vec<String> {
-    let cite = |key: &String| format!("([source]({}))", row.sources[key].url);
-    let cite_all = |keys: &[String]| keys.iter().map(cite).collect::<Vec<_>>().join(" ");
-    let item = |title: &str, names: &[String]| {
-        if names.is_empty() {
-            String::new()
-        } else {
-            format!("\n  - {title}: `{}`", names.join("`, `"))
-        }
-    };
-
-    let mut lines = Vec::new();
-    for (topic, setting) in &row.setting {
-        let mut line = format!("Setting `{topic}`");
-        line.extend(
-            setting
-                .before
-                .iter()
-                .map(|version| format!(" before {version}")),
-        );
-        for name in &setting.names {
-            let written = [&name.flag, &name.env, &name.key]
-                .into_iter()
-                .flatten()
-                .next()
-                .unwrap();
-            write!(line, "\n  - `{written}` {}", cite(&name.source)).unwrap();
-        }
-        for default in &setting.default {
-            let value = if default.value.is_empty() {
-                "none".to_owned()
-            } else {
-                format!("`{}`", default.value)
-            };
-            let since = default
-                .since
-                .as_ref()
-                .map_or_else(String::new, |version| format!(" since {version}"));
-            write!(
-                line,
-                "\n  - default of `{}`{since}: {value} {}",
-                default.image,
-                cite(&default.source)
-            )
-            .unwrap();
-        }
-        lines.push(line);
-    }
-
-    if let Some(start) = &row.start {
-        let scripts = item("start scripts of images", &start.scripts);
-        lines.push(format!(
-            "Server: `{}` {}{scripts}",
-            start.programs.join("`, `"),
-            cite_all(&start.sources)
-        ));
-    }
-    for image in &row.image {
-        let items = [
-            item("entrypoint", image.entrypoint.as_slice()),
-            item("reads configuration from", &image.reads),
-            item("more configuration in", &image.extended_by),
-            item("configuration moves with", &image.moved_by),
-        ];
-        lines.push(format!(
-            "Image `{}` {}{}",
-            image.name,
-            cite_all(&image.sources),
-            items.concat()
-        ));
-    }
-    lines.extend(
-        row.same_program_as
-            .iter()
-            .map(|id| format!("Settings and images: as for [`{id}`](#{id})")),
-    );
-    lines
-}
-
-fn conditions(word: &str, conditions: &[schema::Condition]) -> String {
-    let one = |condition: &schema::Condition| match condition {
-        schema::Condition {
-            word: Some(word), ..
-        } => format!("`{word}` in the command"),
-        schema::Condition {
-            program: Some(program),
-            ..
-        } => format!("`{program}` is the program"),
-        schema::Condition {
-            line: Some(line),
-            lacks,
-            ..
-        } if !lacks.is_empty() => {
-            format!(
-                "its configuration has `{line}` without {}",
-                lacks.join(", ")
-            )
-        }
-        schema::Condition {
-            line: Some(line), ..
-        } => format!("its configuration has `{line}`"),
-        schema::Condition {
-            env: Some(env),
-            is: Some(is),
-            ..
-        } => format!("`{env}` is `{is}`"),
-        schema::Condition {
-            env: Some(env),
-            lacks,
-            ..
-        } if !lacks.is_empty() => {
-            format!("`{env}` without {}", lacks.join(", "))
-        }
-        schema::Condition {
-            name: Some(name), ..
-        } => format!("the label `app.kubernetes.io/name` is `{name}`"),
-        schema::Condition {
-            port: Some(port), ..
-        } => format!("port {port} is declared"),
-        schema::Condition {
-            mount: Some(mount), ..
-        } => format!("a volume `{mount}` is mounted"),
-        schema::Condition { several: true, .. } => "there are several pods".to_owned(),
-        schema::Condition { env, .. } => format!("`{}` is set", env.as_deref().unwrap_or_default()),
-    };
-    if conditions.is_empty() {
-        return String::new();
-    }
-    let items = conditions
-        .iter()
-        .map(one)
-        .collect::<Vec<_>>()
-        .join("\n    - ");
-    format!("\n  - {word}\n    - {items}")
-}
-
-/// Returns a line for each setting that decides a fact.
-fn deciding(row: &schema::System) -> Vec<String> {
-    let cite = |key: &String| format!("([source]({}))", row.sources[key].url);
-    let mut lines = Vec::new();
-
-    for entry in &row.cluster {
-        let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
-        lines.push(format!("The members form one system {signs} {source}"));
-    }
-    for entry in &row.copies {
-        let needs = entry.needs.iter().flat_map(|needs| &needs.of);
-        let names: Vec<_> = entry.copies.of.iter().chain(needs).cloned().collect();
-        let (what, names, source) = (&entry.what, codes(&names), cite(&entry.source));
-        lines.push(format!("The members that {what} needs: {names} {source}"));
-    }
-    if let Some(votes) = &row.votes {
-        let marks = [&votes.observer, &votes.weight, &votes.group].map(String::clone);
-        let source = cite(&votes.sources[0]);
-        lines.push(format!("Different votes: {} {source}", codes(&marks)));
-    }
-    for entry in &row.kept {
-        let defaults = entry.default.iter().map(|default| default.path.clone());
-        let places: Vec<_> = entry.names.iter().cloned().chain(defaults).collect();
-        let (what, places, source) = (&entry.what, codes(&places), cite(&entry.sources[0]));
-        lines.push(format!(
-            "Must outlive the pod: its {what}, {places} {source}"
-        ));
-    }
-    for entry in &row.memory {
-        let (names, percent, source) = (codes(&entry.names), entry.percent, cite(&entry.source));
-        lines.push(format!(
-            "At most {percent}% of the memory limit: {names} {source}"
-        ));
-    }
-    if let Some(file) = &row.private_file {
-        lines.push(format!(
-            "Only its user may read `{}` {}",
-            file.path,
-            cite(&file.source)
-        ));
-    }
-
-    for entry in &row.fault {
-        let (signs, source) = (signs(&entry.when, &entry.unless), cite(&entry.source));
-        lines.push(format!(
-            "Finding `{}`: {} {source}. It is reported {signs}.",
-            entry.code, entry.why
-        ));
-    }
-    for entry in &row.doubt {
-        let (why, fix, source) = (&entry.why, &entry.fix, cite(&entry.source));
-        lines.push(format!(
-            "Doubt `{}`: {why} {source}. To settle it, {fix}.",
-            entry.code
-        ));
-    }
-    if !row.doubt.is_empty() {
-        lines.push(format!(
-            "[Its file](../crates/workload/catalogue/{}.toml) has the conditions of these doubts.",
-            row.id
-        ));
-    }
-    lines.extend(
-        row.assumes
-            .iter()
-            .map(|text| format!("The map assumes that {text}.")),
-    );
-    lines
-}
-
-fn codes(texts: &[String]) -> String {
-    let codes: Vec<_> = texts.iter().map(|text| format!("`{text}`")).collect();
-    codes.join(", ")
-}
-
-fn signs(when: &[schema::Sign], unless: &[schema::Sign]) -> String {
-    let words = |sign: &schema::Sign| match sign {
-        schema::Sign::Set(names) => codes(names),
-        schema::Sign::Value { of, is } => {
-            format!("{} as `\"{}\"`", codes(of), is.join("\"` or `\""))
-        }
-        schema::Sign::On(names) => format!("{} switched on", codes(names)),
-        schema::Sign::PodAddress(names) => format!("the IP address of the pod in {}", codes(names)),
-        schema::Sign::Command(globs)
-        | schema::Sign::Runs(globs)
-        | schema::Sign::FoundsWithFewer(globs) => format!("the command {}", codes(globs)),
-        schema::Sign::OnStop(globs) => format!("the preStop hook {}", codes(globs)),
-        schema::Sign::Text(globs) | schema::Sign::Setup(globs) => {
-            format!("the text {}", codes(globs))
-        }
-        schema::Sign::Exec(globs) => format!("the command or probe {}", codes(globs)),
-        schema::Sign::Image(globs) => format!("the image {}", codes(globs)),
-        schema::Sign::Above { of, limit } => format!("{} above {limit}", codes(of)),
-        schema::Sign::AboveMembers(of) => format!("{} above the members", codes(of)),
-        schema::Sign::All(all) => signs(all, &[])
-            .replacen("with ", "", 1)
-            .replace(", or ", " together with "),
-        schema::Sign::FewerThan(members) => format!("fewer than {members} members"),
-    };
-    let parts = [("with", when), ("without", unless)].into_iter();
-    let parts = parts
-        .filter(|(_, signs)| !signs.is_empty())
-        .map(|(word, signs)| {
-            let signs: Vec<_> = signs.iter().map(words).collect();
-            format!("{word} {}", signs.join(", or "))
-        });
-    parts.collect::<Vec<_>>().join(", but ")
 }

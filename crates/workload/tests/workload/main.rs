@@ -4,6 +4,7 @@ mod catalogue;
 mod complete;
 mod edit;
 mod launch;
+mod page;
 mod quantity;
 mod shell;
 
