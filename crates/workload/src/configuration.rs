@@ -79,7 +79,12 @@ pub fn value(text: &str, key: &str) -> Option<String> {
         let value = on_line.trim_start_matches([' ', '\t', '"', '\'', '=', ':']);
         let value = first_value(value);
         // Many keys on one line would each read the rest of it.
-        budget = budget.checked_sub(value.len())?;
+        let Some(left) = budget.checked_sub(value.len()) else {
+            // A value with a `$` is not known.
+            values.push("$UNREAD".to_owned());
+            break;
+        };
+        budget = left;
         let value = items_of(&value.replace(['{', '}'], ","));
         if !value.is_empty() {
             values.push(if key.contains('*') {
@@ -108,8 +113,23 @@ pub fn directive(text: &str, key: &str) -> Option<String> {
         let line = line.split_whitespace().collect::<Vec<_>>().join(" ");
         let (before, rest) = line.split_at(line.to_ascii_lowercase().find(key)?);
         let value = rest[key.len()..].strip_prefix(' ')?;
-        (before.is_empty() || before.ends_with('/')).then(|| items_of(value))
+        (before.is_empty() || before.ends_with('/')).then(|| items_of(&without_commands(value)))
     })
+}
+
+/// Replaces each `$(COMMAND ARGUMENTS)` by one word, so that the words after it keep their positions.
+fn without_commands(value: &str) -> String {
+    let (mut text, mut depth) = (String::new(), 0_usize);
+    for letter in value.chars() {
+        match letter {
+            '(' if depth > 0 || text.ends_with('$') => depth += 1,
+            ')' => depth = depth.saturating_sub(1),
+            ' ' | ',' | ';' | '"' | '\'' if depth > 0 => continue,
+            _ => {}
+        }
+        text.push(letter);
+    }
+    text
 }
 
 /// Returns the value or the list at the beginning of a text.

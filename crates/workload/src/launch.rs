@@ -20,6 +20,7 @@
 //! ```
 
 mod answer;
+mod containers;
 mod directories;
 mod doubt;
 mod files;
@@ -39,7 +40,7 @@ use crate::catalogue::{Declared, Image, Setting, System, is_several};
 use crate::container::Container;
 use crate::{FieldError, glob, image};
 
-pub use answer::{Answer, FileKey, Found, OfPod, Place, Reason};
+pub use answer::{Answer, FileKey, Found, Limit, OfPod, Place, Reason};
 pub use files::ConfigFile;
 pub use pod::{ConfigMaps, NoConfigMaps, Pod};
 pub use steps::{Hook, MOST_CONTAINERS, Step, whole_words};

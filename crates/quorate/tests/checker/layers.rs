@@ -92,8 +92,6 @@ fn no_crate_has_a_circle() {
                 }
             }
         }
-        // The one circle that is left: `Pod` reads files and variables, and both ask it for `ConfigMaps`.
-        files.remove("launch::pod");
         let found = [files, folders]
             .map(in_circles)
             .into_iter()

@@ -110,8 +110,38 @@ pub enum Reason {
     Files,
     /// The scripts, variables or files are too large.
     TooLarge,
+    /// Quorate reads only a part of the pod.
+    Limit(Limit),
     /// The manifests do not set it, and the catalogue does not know the default of this image.
     NoDefault,
+}
+
+/// A limit on the work for one pod.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// The size of files and variables.
+    Bytes,
+    /// The number of `ConfigMaps`, of their mounts, and of the sources of a volume or of `envFrom`.
+    ConfigMaps,
+    /// The length of the path of a mount.
+    Path,
+    /// The number of mounted scripts that a command runs.
+    Scripts,
+    /// The number of references to variables in the values of one setting.
+    References,
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Bytes => "larger files or variables than Quorate reads",
+            Self::ConfigMaps => "more sources of configuration than Quorate reads",
+            Self::Path => "a longer mountPath than Quorate reads",
+            Self::Scripts => "more scripts than Quorate reads",
+            Self::References => "more variables in one setting than Quorate reads",
+        })
+    }
 }
 
 impl Reason {
@@ -148,6 +178,7 @@ impl fmt::Display for Reason {
             Self::Overridden(name) => write!(f, "{name} can change it"),
             Self::Files => f.write_str("the configuration files do not show a single value"),
             Self::TooLarge => f.write_str("the scripts and variables are too large to read"),
+            Self::Limit(limit) => write!(f, "the pod has {limit}"),
             Self::NoDefault => f.write_str(
                 "the manifests do not set it, and the default of the image is not known",
             ),

@@ -32,6 +32,11 @@ impl Launch<'_> {
                 .or_else(|| self.doubt_of_written_files(setting, layer))
                 .or_else(|| self.doubt_of_image(setting, layer));
         }
+        if layer >= Layer::File && doubt.is_none() && setting.keys().next().is_some() {
+            // A file that is not read can have the key.
+            self.files();
+            doubt = self.pod.reached_limit().map(Reason::Limit);
+        }
         if layer == Layer::Image {
             doubt = doubt.or_else(|| self.doubt_of_default(setting));
         }

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::Pod;
+use super::{Limit, Pod};
 use crate::configuration::Format;
 use crate::named::Named;
 use crate::node::{field, items, text};
 
 /// The most mounts of one container whose files are read.
 const MOST_MOUNTS: usize = 8;
+/// The most sources of a projected volume that are searched. Many mounts can share one long list.
+const MOST_SOURCES: usize = 16;
 /// The longest path that is searched among the mounts. Each of its folders costs a search.
 const LONGEST_PATH: usize = 512;
 
@@ -66,8 +68,11 @@ impl<'a> Mounts<'a> {
 
     /// Returns the innermost mount that holds the file with this absolute path.
     pub(super) fn holding(&self, path: &str) -> Option<&Mount<'a>> {
-        let mut folder =
-            Some(path).filter(|path| path.starts_with('/') && path.len() <= LONGEST_PATH)?;
+        let mut folder = Some(path).filter(|path| path.starts_with('/'))?;
+        if path.len() > LONGEST_PATH {
+            let mut start = path.bytes().take(LONGEST_PATH + 1);
+            folder = &path[..start.rposition(|byte| byte == b'/')?];
+        }
         while !folder.is_empty() {
             if let Some(position) = self.positions.get(folder) {
                 return self.all.get(*position);
@@ -109,10 +114,10 @@ pub(super) struct Files {
 
 impl Files {
     /// Reads the files of a container. `words` are those of its commands, and `scripts` the paths of the files that it runs.
-    pub(super) fn read<'w>(
+    pub(super) fn read(
         pod: &Pod<'_>,
         mounts: &Mounts<'_>,
-        words: impl Iterator<Item = &'w str>,
+        words: impl IntoIterator<Item = impl AsRef<str>>,
         scripts: &[String],
     ) -> Self {
         let mut files = Self {
@@ -120,12 +125,15 @@ impl Files {
             are_named: false,
             complete: Vec::new(),
         };
-        let with_maps = mounts
+        if mounts.all.iter().any(|it| it.path.len() > LONGEST_PATH) {
+            pod.reach(Limit::Path);
+        }
+        let mut with_maps = mounts
             .all
             .iter()
             .enumerate()
             .filter(|(_, mount)| pod.has_config_map(mount));
-        for (position, mount) in with_maps.take(MOST_MOUNTS) {
+        for (position, mount) in with_maps.by_ref().take(MOST_MOUNTS) {
             let is_complete = pod.visit_files(mount, None, &mut |path, content| {
                 let is_script = scripts.contains(&path);
                 files.all.push(File {
@@ -141,9 +149,13 @@ impl Files {
             }
         }
 
-        let names: BTreeSet<&str> = words
-            .filter_map(|word| word.rsplit(['/', '=']).next())
-            .collect();
+        if with_maps.next().is_some() {
+            pod.reach(Limit::ConfigMaps);
+        }
+
+        let words = Vec::from_iter(words);
+        let names = words.iter().map(|word| word.as_ref().rsplit(['/', '=']));
+        let names: BTreeSet<&str> = names.filter_map(|mut parts| parts.next()).collect();
         let is_named =
             |file: &File| !file.is_script && names.contains(crate::shell::file_name(&file.path));
         files.are_named = files.all.iter().any(is_named);
@@ -173,11 +185,13 @@ impl<'a> Pod<'a> {
     }
 
     pub(super) fn has_config_map(&self, mount: &Mount<'_>) -> bool {
-        // Many mounts can share one long list of sources. Beyond these, the content counts as unknown.
-        self.sources(mount)
-            .iter()
-            .take(16)
-            .any(|source| field(source, "configMap").is_some())
+        let sources = self.sources(mount);
+        let mut first = sources.iter().take(MOST_SOURCES);
+        let has_map = first.any(|source| field(source, "configMap").is_some());
+        if !has_map && sources.len() > MOST_SOURCES {
+            self.reach(Limit::ConfigMaps);
+        }
+        has_map
     }
 
     /// Returns whether Kubernetes writes the files of a mount, so that no container can change them.

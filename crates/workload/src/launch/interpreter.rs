@@ -12,7 +12,7 @@ use super::files::Mounts;
 use super::start::{Assignment, Call, CallRole, Start, Way};
 use super::text::{Certainty, Text};
 use super::variables::Variables;
-use super::{FileKey, Place, Pod, Reason};
+use super::{FileKey, Limit, Place, Pod, Reason};
 use crate::catalogue::{Starting, System};
 use crate::shell::{Command, End, Invocation, Script, assignment, file_name, program_position};
 use crate::{FieldError, Node};
@@ -269,6 +269,9 @@ impl<'a> Interpreter<'_, 'a> {
     /// Returns the text and the place of the script with this path, if it is in a `ConfigMap` that can be read.
     fn mounted_script(&mut self, path: &Text<'a>) -> Option<(String, Place<'a>)> {
         if self.start.scripts.len() >= MOST_SCRIPTS {
+            if self.mounts.holding(&path.text).is_some() {
+                self.pod.reach(Limit::Scripts);
+            }
             return None;
         }
         let file = self.pod.file(self.mounts, &path.text)?;

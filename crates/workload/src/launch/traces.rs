@@ -6,7 +6,7 @@
 
 use std::cell::OnceCell;
 
-use super::{Answer, FileKey, Found, Hook, Launch, Place, Step};
+use super::{Answer, FileKey, Found, Hook, Launch, Limit, Place, Step};
 use crate::catalogue::{Declared, Setting, Sign, Signs, Starting};
 use crate::configuration::Format;
 use crate::container::Role;
@@ -154,6 +154,8 @@ impl<'l, 'a> Traces<'l, 'a> {
         let traces = found.enumerate().map(|(position, mut found)| {
             if position < MOST_VALUES {
                 found.value = self.resolved(&found.value);
+            } else if found.value.starts_with('$') {
+                self.launch.pod.reach(Limit::References);
             }
             Trace {
                 found,
@@ -171,6 +173,10 @@ impl<'l, 'a> Traces<'l, 'a> {
             let mut values = texts.filter_map(|text| text.strip_prefix(name)?.strip_prefix('='));
             values.next().filter(|_| values.next().is_none())
         };
+        let mut rest = value.split(',').skip(MOST_VALUES - 1);
+        if rest.any(|item| item.starts_with('$')) {
+            self.launch.pod.reach(Limit::References);
+        }
         let items = value.splitn(MOST_VALUES, ',');
         let items: Vec<_> = items.map(|item| assigned(item).unwrap_or(item)).collect();
         items.join(",")

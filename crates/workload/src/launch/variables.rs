@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use super::text::{Certainty, Text};
-use super::{ConfigFile, FileKey, OfPod, Place, Pod};
+use super::{ConfigFile, FileKey, Limit, OfPod, Place, Pod};
 use crate::container::{Container, Piece, pieces};
 use crate::member::{POD_INDEX, POD_NAME};
 use crate::named::Named;
@@ -236,6 +236,9 @@ impl<'a> Variables<'a> {
 
 /// Returns the variables of those sources of `envFrom` that can be read. The first of a name counts.
 pub(super) fn inherited(pod: &Pod<'_>, sources: &[Value]) -> Vec<(String, ConfigFile)> {
+    if sources.len() > MOST_SOURCES {
+        pod.reach(Limit::ConfigMaps);
+    }
     let mut variables = Vec::new();
     for source in sources.iter().rev().take(MOST_SOURCES) {
         let name = field(source, "configMapRef").map_or("", |reference| text(reference, "name"));

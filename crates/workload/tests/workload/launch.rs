@@ -234,6 +234,21 @@ fn an_init_container_counts_if_it_can_write_to_a_shared_volume() {
     assert_eq!(identity("chown -R $USER /data", "data"), "1");
 }
 
+#[test]
+fn a_limit_gives_a_reason() {
+    let mount = |path: String| json!({ "name": "files", "mountPath": path });
+    let mounts = |count| Vec::from_iter((0..count).map(|it| mount(format!("/{it}"))));
+    for (mounts, expected) in [
+        (mounts(8), "default: srvr"),
+        (mounts(9), "more sources of configuration"),
+        (vec![mount("/a".repeat(300))], "a longer mountPath"),
+    ] {
+        let spec = json!({ "containers": [{ "image": "zookeeper:3.9", "volumeMounts": mounts }] });
+        let answer = answer(spec, &json!({}), topic::ALLOWED_COMMANDS);
+        assert!(answer.contains(expected), "{answer}");
+    }
+}
+
 /// With quadratic or exponential time, this would take hours.
 #[test]
 fn hostile_scripts_end_soon() {

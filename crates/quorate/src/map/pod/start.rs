@@ -37,7 +37,7 @@ pub(super) fn statements(server: &Server<'_, '_>, pod: &Pod<'_>) -> Vec<Statemen
     };
 
     let mut statements = vec![rejoins.at(container.path()), restarts.at(container.path())];
-    statements.extend(unread(server).map(|doubt| doubt.at(container.path())));
+
     let preparing = server.traces.with_preparing();
     statements.extend(preparing.filter_map(|launch| waits_for_members(server, launch)));
     statements.extend(needs_own_address(server));
@@ -45,17 +45,26 @@ pub(super) fn statements(server: &Server<'_, '_>, pod: &Pod<'_>) -> Vec<Statemen
         statements.extend(waits_for_readiness(server, pod));
         statements.extend(hidden_without_majority(server));
     }
+    // This comes last, because the pod is read only on demand.
+    statements.extend(unread(server, pod).map(|doubt| doubt.at(container.path())));
     statements
 }
 
 /// Returns the doubt if a part of the pod is not read.
-fn unread(server: &Server<'_, '_>) -> Option<Statement> {
+fn unread(server: &Server<'_, '_>, pod: &Pod<'_>) -> Option<Statement> {
     let all = containers(&server.review.pod_spec().ok()?).ok()?;
-    let (code, reason, settle) = if let Some(reason) = server
+    let script = server
         .traces
         .with_preparing()
-        .find_map(Launch::unread_script)
-    {
+        .find_map(Launch::unread_script);
+    let missing = server.launch.missing_config_map();
+    let (code, reason, settle) = if let Some(limit) = pod.reached_limit() {
+        (
+            "size-limit",
+            format!("the pod has {limit}"),
+            "check that the rest changes neither the members nor the data",
+        )
+    } else if let Some(reason) = script {
         (
             "unread-script",
             format!("Quorate cannot follow the start of a pod: {reason}"),
@@ -68,7 +77,7 @@ fn unread(server: &Server<'_, '_>) -> Option<Statement> {
             "check that the others change neither the members nor the data",
         )
     } else {
-        let map = server.launch.missing_config_map()?;
+        let map = missing?;
         (
             "missing-config-map",
             format!("the ConfigMap {map} can change how a pod starts, and is not in the input"),
@@ -145,12 +154,8 @@ fn needs_own_address(server: &Server<'_, '_>) -> Option<Statement> {
         "{} names the system itself, which cannot answer after a full stop",
         found.name.name()
     );
-    let doubt = Statement::doubt(
-        "waits-for-itself",
-        Fact::Restarts,
-        reason,
-        "name another system",
-    );
+    let settle = "name another system";
+    let doubt = Statement::doubt("waits-for-itself", Fact::Restarts, reason, settle);
     Some(doubt.at_place(&found.place))
 }
 
