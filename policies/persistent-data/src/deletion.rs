@@ -41,10 +41,10 @@ pub(crate) fn find<'a>(
         for (step, is_at_start) in
             at_start.chain(hooks.concat().into_iter().map(|step| (step, false)))
         {
-            let is_recursive = step
-                .words
-                .iter()
-                .any(|word| word.starts_with('-') && word.contains(['r', 'R']));
+            let is_recursive = step.words.iter().any(|word| {
+                word == "--recursive"
+                    || word.starts_with('-') && !word.starts_with("--") && word.contains(['r', 'R'])
+            });
             let covers = |target: &str| {
                 let path = target.trim_end_matches(['*', '/']);
                 // A relative path, or one that begins with a variable, can be anywhere.
@@ -89,7 +89,19 @@ fn targets<'s>(step: &'s Step<'_>) -> impl Iterator<Item = &'s str> {
         _ => 0,
     };
     let paths = words().filter(|word| !word.starts_with('-')).take(count);
-    paths.filter(|path| !is_leftover(path))
+    let removes_files = step.program() == "rm"
+        && words().all(|it| !it.starts_with('-') || ["-f", "--force", "--"].contains(&it));
+    paths.filter(move |path| !(is_leftover(path) || removes_files && is_marker(path)))
+}
+
+/// Returns whether the path names one file that only marks a state, such as `LOCK`, `.ready` or `init.done`.
+fn is_marker(path: &str) -> bool {
+    const MARKS: [&str; 8] = [
+        "done", "flag", "lck", "lock", "pid", "ready", "socket", "started",
+    ];
+    let name = path.rsplit('/').next().unwrap_or_default().to_lowercase();
+    let last = name.rsplit(['.', '-', '_']).next().unwrap_or_default();
+    MARKS.contains(&last)
 }
 
 /// Returns whether the path names a file without data.
