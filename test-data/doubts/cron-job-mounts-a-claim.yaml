@@ -1,6 +1,6 @@
 # A CronJob can write to the volume of a member.
 # verdict: kafka podReplaced,drain,update unknown
-# says: the CronJob nightly also mounts the claim data-kafka-0, and can change it or keep it on a node
+# says: the CronJob nightly also mounts the PVC data-kafka-0, and can change it or keep it on a node
 bundle: ensembles/kafka-sound.yaml
 adds: |
   apiVersion: batch/v1

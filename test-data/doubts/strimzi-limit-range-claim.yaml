@@ -1,6 +1,6 @@
 # Claims are limited to 50Gi; no broker starts.
 # verdict: brokers all fails
-# says: a claim violates max.storage of the LimitRange team, so no new member can start
+# says: a PVC violates max.storage of the LimitRange team, so no new member can start
 bundle: survives/strimzi-sound.yaml
 adds: |
   apiVersion: v1

@@ -1,6 +1,6 @@
 # The taint evicts all members at the same time, whatever the budget says.
 # verdict: etcd drain unknown
-# says: after tolerationSeconds, the taint removes the pods without asking the budget
+# says: after tolerationSeconds, the taint removes the pods without asking the PDB
 bundle: ensembles/etcd-sound.yaml
 changes:
 - from: "      containers:\n"

@@ -1,5 +1,5 @@
 # During the window, the operator deletes the budget of the replicas.
-# says: the replicas have no budget
+# says: the replicas have no PDB
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: orders}

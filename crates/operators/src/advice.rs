@@ -104,6 +104,22 @@ impl Created {
         self.with_advice(Advice::new(codes, edit.path(), text).with_edits(vec![edit]))
     }
 
+    /// Does the same as [`Self::advise`], with the usual words for the edit.
+    pub(crate) fn advise_edit(self, codes: &'static [&'static str], edit: Edit) -> Self {
+        let text = instruction(&edit);
+        self.advise(codes, edit, text)
+    }
+
+    /// Adds advice about the field at `path` that has no edit.
+    pub(crate) fn recommend(
+        self,
+        codes: &'static [&'static str],
+        path: Path,
+        text: impl Into<String>,
+    ) -> Self {
+        self.with_advice(Advice::new(codes, path, text))
+    }
+
     /// Advises to remove the budget, which the user asks for in `own`, if there is only one pod.
     pub(crate) fn unless_alone(self, own: &Node<'_>, members: i64) -> Self {
         if members > 1 || own.is_absent() {

@@ -10,7 +10,10 @@ use workload::{FieldError, Node, Path};
 use crate::advice::Advice;
 use crate::codes::{MISSING_BUDGET, NO_ANTI_AFFINITY, ZONE_MAJORITY};
 use crate::created::{Created, HOST, Pods, SPREAD, budget, count};
+use crate::declared::{ANTI_AFFINITY, LABELS, NODE_AFFINITY};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, PLACEMENT, Summary};
+use crate::neighbours::Neighbours;
 
 /// The monitors of a cluster without a count.
 const USUAL: i64 = 3;
@@ -21,25 +24,14 @@ const WITH_ARBITER: i64 = 5;
 /// The switch of the budgets of Rook.
 const BUDGETS: &str = "spec.disruptionManagement.managePodBudgets";
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "Rook gives each monitor the addresses of the others",
-    ),
-    (
-        Fact::Readiness,
-        "Rook lowers its budget by each monitor that is out of the quorum",
-    ),
-    (
-        Fact::Data,
-        "each monitor keeps its data in a claim, or stays on the node that has it",
-    ),
-    (
-        Fact::Rejoins,
-        "Rook replaces a monitor that does not come back",
-    ),
-    (Fact::Restarts, "each monitor starts by itself"),
-];
+const KEEPS_DATA: &str = "each monitor keeps its data in a PVC, or stays on the node that has it";
+
+const FACTS: &Operated = &Operated {
+    one_cluster: "Rook gives each monitor the addresses of the others",
+    readiness: "Rook lowers its PDB by each monitor that is out of the quorum",
+    rejoins: "Rook replaces a monitor that does not come back",
+    restarts: "each monitor starts by itself",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let rook = Operator {
@@ -51,7 +43,7 @@ pub(crate) fn models() -> Vec<Model> {
         members: "`spec.mon.count`, for the monitors",
         budget: "only with `spec.disruptionManagement.managePodBudgets`",
         apart: "required, unless `spec.mon.allowMultiplePerNode` is set",
-        storage: "on the node, or a claim",
+        storage: "on the node, or a PVC",
     };
     let rook = rook
         .model(("ceph.rook.io", "CephCluster"), summary, create)
@@ -117,7 +109,8 @@ fn monitors(cluster: &Node<'_>, field: &'static str, monitors: i64) -> Result<Cr
     let mut pods = pods.create(cluster, cluster)?;
     pods.object["spec"]["replicas"] = monitors.into();
     Ok(pods
-        .shows_all(FACTS)
+        .operated(FACTS)
+        .shows(Fact::Data, KEEPS_DATA)
         .updates_in_turn("Rook restarts one monitor at a time, and waits for the quorum"))
 }
 
@@ -135,16 +128,8 @@ fn with_budget(
         return Ok(vec![pods]);
     }
     let limit = json!({ "maxUnavailable": if monitors >= 5 { 2 } else { 1 } });
-    Ok(vec![
-        budget(
-            cluster,
-            "rook-ceph-mon-pdb",
-            &labels(),
-            &limit,
-            (cluster, &[]),
-        )?,
-        pods,
-    ])
+    let budget = budget(cluster, "rook-ceph-mon-pdb", &labels(), &limit)?;
+    Ok(vec![budget, pods])
 }
 
 /// Returns an error if the switch at `field` says that Ceph runs elsewhere.
@@ -160,29 +145,21 @@ fn not_external(cluster: &Node<'_>, field: &'static str) -> Result<(), FieldErro
 }
 
 /// Returns what Rook creates for the monitors of a `CephCluster`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     not_external(cluster, "spec.external.enable")?;
     let number = count(cluster, "spec.mon.count", USUAL)?;
     let mut pods = monitors(cluster, "spec.mon.count", number)?;
 
-    pods.copy(
-        cluster,
-        &[
-            ("spec.template.metadata.labels", "spec.labels.all"),
-            ("spec.template.metadata.labels", "spec.labels.mon"),
-        ],
-    )?;
+    let labels_of_user = [(LABELS, "spec.labels.all"), (LABELS, "spec.labels.mon")];
+    pods.copy(cluster, &labels_of_user)?;
     // Each field for the monitors replaces that for all daemons.
     let (own, all) = (
         cluster.dig("spec.placement.mon")?,
         cluster.dig("spec.placement.all")?,
     );
     for (field, source) in [
-        ("spec.template.spec.affinity.nodeAffinity", "nodeAffinity"),
-        (
-            "spec.template.spec.affinity.podAntiAffinity",
-            "podAntiAffinity",
-        ),
+        (NODE_AFFINITY, "nodeAffinity"),
+        (ANTI_AFFINITY, "podAntiAffinity"),
         (SPREAD, "topologySpreadConstraints"),
     ] {
         let is_shared = own.get(source)?.is_absent() && all.get(source)?.is_present();
@@ -204,18 +181,9 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
         return with_budget(pods, cluster, number);
     }
     // Some let another program drain one node at a time.
-    let advice = Advice::new(
-        &[MISSING_BUDGET],
-        Path::fields(BUDGETS),
-        format!("set {BUDGETS} to true"),
-    );
-    Ok(vec![
-        pods.with_advice(
-            advice
-                .with_edits(vec![Edit::set(Path::fields(BUDGETS), true)])
-                .may_be_right(),
-        ),
-    ])
+    let (path, text) = (Path::fields(BUDGETS), format!("set {BUDGETS} to true"));
+    let advice = Advice::new(&[MISSING_BUDGET], path, text).with_edits(vec![Edit::set(path, true)]);
+    Ok(vec![pods.with_advice(advice.may_be_right())])
 }
 
 /// States the zones that Rook assigns to the monitors: one each, or two each in a stretch cluster of five. See `findAvailableZone`.
@@ -233,7 +201,7 @@ fn zones(pods: Created, mon: &Node<'_>, monitors: i64) -> Result<Created, FieldE
             "if the cluster has a zone for each monitor, list these zones in {}",
             zones.path()
         );
-        return Ok(pods.with_advice(Advice::new(&[ZONE_MAJORITY], zones.path(), text)));
+        return Ok(pods.recommend(&[ZONE_MAJORITY], zones.path(), text));
     }
 
     let together = if part.path() == stretch.path() && monitors == 5 {
@@ -255,7 +223,7 @@ fn zones(pods: Created, mon: &Node<'_>, monitors: i64) -> Result<Created, FieldE
 }
 
 /// Returns what `ocs-operator` creates for the monitors of a `StorageCluster`: they are always apart, with a budget.
-fn storage_cluster(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn storage_cluster(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     not_external(cluster, "spec.externalStorage.enable")?;
     let has_arbiter = cluster.boolean_at("spec.arbiter.enable")? == Some(true);
     let number = if has_arbiter {

@@ -5,18 +5,14 @@
 use policy::quorum::majority;
 use policy::{Fact, Statement};
 use serde_json::{Value, json};
-use workload::edit::{Edit, instruction};
+use workload::edit::Edit;
 use workload::launch::is_in;
 use workload::{FieldError, Node, Path};
 
-use crate::advice::Advice;
-use crate::codes::{
-    BLOCKS_DRAINS, EVEN_MEMBERS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM, NO_ANTI_AFFINITY,
-    TOO_FEW_MEMBERS, ZONE_MAJORITY,
-};
-use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
-use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR, OPERATED, PROBE};
-use crate::facts::Doubt;
+use crate::codes::{EVEN_MEMBERS, NO_ANTI_AFFINITY, TOO_FEW_MEMBERS, ZONE_MAJORITY};
+use crate::created::{Created, HOST, Pods, SPREAD, WRONG_LIMIT, ZONE, budget, count};
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR, PROBE};
+use crate::facts::{Doubt, OPERATED};
 use crate::model::{Model, Operator, PLACEMENT, Summary, Unread};
 
 /// The number of shards, and of replicas, up to which Quorate follows a layout.
@@ -65,7 +61,7 @@ pub(crate) fn models() -> Vec<Model> {
             members: "`spec.configuration.clusters[].layout`",
             budget: "one eviction at a time in each cluster",
             apart: "only with `podDistribution` in the pod template",
-            storage: "**the container**, unless a claim template is used",
+            storage: "**the container**, unless a PVC template is used",
         },
         reads: vec![
             "spec.configuration",
@@ -112,10 +108,10 @@ fn create(product: &Product, resource: &Node<'_>) -> Result<Vec<Created>, FieldE
         if switch(&cluster.get("pdbManaged")?) != Some(false) {
             let limit = json!({ "maxUnavailable": count(cluster, "pdbMaxUnavailable", 1)? });
             let field = cluster.get("pdbMaxUnavailable")?.path();
-            let mut created = budget(resource, &name, &selector, &limit, (cluster, &[]))?;
+            let mut created = budget(resource, &name, &selector, &limit)?.set_in(cluster, &[])?;
             created.trace(Path::fields("spec.maxUnavailable"), field);
-            let codes = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
-            budgets.push(created.advise(codes, Edit::set(field, 1), format!("set {field} to 1")));
+
+            budgets.push(created.advise_edit(WRONG_LIMIT, Edit::set(field, 1)));
         }
 
         for shard in shards(resource, cluster)? {
@@ -126,8 +122,7 @@ fn create(product: &Product, resource: &Node<'_>) -> Result<Vec<Created>, FieldE
                 selector,
                 labels: json!({ label("app"): "chop" }),
                 container: json!({ "name": "main", "image": product.image }),
-                defaults: json!({}),
-                fields: &[],
+                ..Pods::default()
             };
             let set = place(pods.create(resource, cluster)?, resource, &shard)?;
             let mut set = store(set, product, resource, &shard)?;
@@ -181,22 +176,16 @@ fn shards<'a>(resource: &Node<'a>, cluster: &Node<'a>) -> Result<Vec<Shard<'a>>,
     let mut all = Vec::new();
     for index in 0..largest(&replicas, "shardsCount", "shards")? {
         let shard = shards.get(index);
-        let own = shard
-            .map(|shard| size(shard, "replicasCount", "replicas"))
-            .transpose()?;
-        let own = own.filter(|own| *own > 0);
-        let listed = shard
-            .map(|shard| shard.items_at("replicas"))
-            .transpose()?
-            .unwrap_or_default();
+        // A part that is not listed has no fields.
+        let absent = Node::root(&Value::Null);
+        let of_shard = shard.unwrap_or(&absent);
+        let own = Some(size(of_shard, "replicasCount", "replicas")?).filter(|own| *own > 0);
+        let listed = of_shard.items_at("replicas")?;
 
         let mut hosts = Vec::new();
         for position in 0..own.unwrap_or(usual_replicas) {
             let replica = replicas.get(position);
-            let in_replica = replica
-                .map(|replica| replica.items_at("shards"))
-                .transpose()?
-                .unwrap_or_default();
+            let in_replica = replica.unwrap_or(&absent).items_at("shards")?;
             let defaults = resource.dig("spec.defaults")?;
             let above = if shards.is_empty() { replica } else { shard };
             let levels = [
@@ -209,10 +198,7 @@ fn shards<'a>(resource: &Node<'a>, cluster: &Node<'a>) -> Result<Vec<Shard<'a>>,
             hosts.push(host(resource, &levels)?);
         }
 
-        let name = shard
-            .map(|shard| shard.string_at("name"))
-            .transpose()?
-            .flatten();
+        let name = of_shard.string_at("name")?;
         all.push(Shard {
             name: name.map_or_else(|| index.to_string(), str::to_owned),
             size: own
@@ -268,8 +254,8 @@ fn place(mut set: Created, resource: &Node<'_>, shard: &Shard<'_>) -> Result<Cre
             )
         };
         return Ok(set
-            .with_advice(Advice::new(&[NO_ANTI_AFFINITY], templates, fix(HOST)))
-            .with_advice(Advice::new(&[ZONE_MAJORITY], templates, fix(ZONE))));
+            .recommend(&[NO_ANTI_AFFINITY], templates, fix(HOST))
+            .recommend(&[ZONE_MAJORITY], templates, fix(ZONE)));
     };
 
     let fields = [
@@ -305,8 +291,7 @@ fn place(mut set: Created, resource: &Node<'_>, shard: &Shard<'_>) -> Result<Cre
         pod.get("podDistribution")?.path(),
         json!({ "type": "ShardAntiAffinity" }),
     );
-    let text = instruction(&edit);
-    Ok(set.advise(&[NO_ANTI_AFFINITY], edit, text))
+    Ok(set.advise_edit(&[NO_ANTI_AFFINITY], edit))
 }
 
 /// States where the hosts keep their data.
@@ -326,12 +311,10 @@ fn store(
 
     for host in &shard.hosts {
         let mut mounts = Vec::new();
-        for container in host
+        let containers = host
             .pod
-            .iter()
-            .flat_map(|pod| pod.items_at("spec.containers"))
-            .flatten()
-        {
+            .and_then(|pod| pod.items_at("spec.containers").ok());
+        for container in containers.unwrap_or_default() {
             mounts.extend(container.items_at("volumeMounts")?);
         }
         // Keeper can be configured with any folder, so every claim may be the one for its data.
@@ -347,12 +330,8 @@ fn store(
                 .is_ok_and(|path| path.trim_end_matches('/') == product.data)
         };
         let own = mounts.iter().find(|mount| is_data(mount));
-        if own
-            .map(|mount| mount.text_at("name"))
-            .transpose()?
-            .or(host.claim)
-            .is_some_and(is_claim)
-        {
+        let name = own.map(|mount| mount.text_at("name")).transpose()?;
+        if name.or(host.claim).is_some_and(is_claim) {
             continue;
         }
         if let Some(mount) = mounts.iter().find(is_near) {
@@ -369,7 +348,7 @@ fn store(
             .path();
         return Ok(set.may_lose_data(
             field,
-            format!("add a claim to {}, and name it in {field}", claims.path()),
+            format!("add a PVC to {}, and name it in {field}", claims.path()),
         ));
     }
     Ok(set.keeps_data(claims.path()))
@@ -391,7 +370,7 @@ fn moved_data(
             if is_folder && !is_in(value.as_str().unwrap_or_default(), product.data) {
                 return Ok(Some(Doubt {
                     reason: format!(
-                        "{key} is outside of {}, where the operator mounts the claim",
+                        "{key} is outside of {}, where the operator mounts the PVC",
                         product.data
                     ),
                     ..Doubt::unread(settings.path().key(key), &[Fact::Data])
@@ -434,8 +413,7 @@ fn replicate(
     let hosts = i64::try_from(shard.hosts.len()).unwrap_or_default();
     if product.votes {
         let edit = Edit::set(shard.size, hosts.max(3) | 1);
-        let text = instruction(&edit);
-        return Ok(set.advise(&[EVEN_MEMBERS, TOO_FEW_MEMBERS], edit, text));
+        return Ok(set.advise_edit(&[EVEN_MEMBERS, TOO_FEW_MEMBERS], edit));
     }
 
     let keeper = resource.dig("spec.configuration.zookeeper")?;

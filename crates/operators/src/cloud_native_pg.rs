@@ -8,30 +8,20 @@ use serde_json::{Value, json};
 use workload::edit::Edit;
 use workload::{FieldError, Node, Path};
 
-use crate::advice::Advice;
-use crate::codes::{
-    BLOCKS_DRAINS, MISSING_BUDGET, NO_ANTI_AFFINITY, ONLY_PREFERRED, ZONE_MAJORITY,
-};
+use crate::codes::{BLOCKS_DRAINS, MISSING_BUDGET, NO_ANTI_AFFINITY, ONLY_PREFERRED};
 use crate::copies;
-use crate::created::{Created, HOST, Pods, SPREAD, ZONE, budget, count};
-use crate::facts::Doubt;
+use crate::created::{Created, HOST, Pods, SPREAD, budget, count};
+use crate::declared::{ANTI_AFFINITY, LABELS, NODE_AFFINITY, NODE_SELECTOR, SCHEDULER};
+use crate::facts::{Doubt, Operated};
 use crate::model::{Model, Operator, Summary};
+use crate::neighbours::Neighbours;
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "the operator lets the replicas follow the primary",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until PostgreSQL accepts connections",
-    ),
-    (
-        Fact::Rejoins,
-        "the operator gives a new pod the claim of the old one",
-    ),
-    (Fact::Restarts, "the operator starts the instances again"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "the operator lets the replicas follow the primary",
+    readiness: "the operator's probe waits until PostgreSQL accepts connections",
+    rejoins: "the operator gives a new pod the PVC of the old one",
+    restarts: "the operator starts the instances again",
+};
 
 /// The annotations that change the pods or stop the operator. Each has the values that do not, and the facts that it can change.
 const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
@@ -48,6 +38,7 @@ const ANNOTATIONS: &[(&str, &[&str], &[Fact])] = &[
         &[Fact::Updated],
     ),
 ];
+const POD_AFFINITY: &str = "spec.template.spec.affinity.podAffinity";
 const MOST_FAILOVER_SECONDS: i64 = 120;
 const LEAST_START_SECONDS: i64 = 20;
 const PATCHED: &[Fact] = &[
@@ -74,7 +65,7 @@ pub(crate) fn models() -> Vec<Model> {
         members: "`spec.instances`",
         budget: "one eviction at a time; no eviction if there is one instance",
         apart: "preferred",
-        storage: "a claim",
+        storage: "a PVC",
     };
     let model = operator
         .model(("postgresql.cnpg.io", "Cluster"), summary, create)
@@ -94,7 +85,7 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns what the operator creates from a `Cluster`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let (name, spec) = (cluster.text_at("metadata.name")?, cluster.get("spec")?);
     let instances = count(&spec, "instances", 1)?;
     let labels = json!({ "cnpg.io/cluster": name, "cnpg.io/podRole": "instance" });
@@ -112,21 +103,12 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
         defaults: json!({}),
         fields: &[
             ("spec.replicas", "instances"),
-            ("spec.template.metadata.labels", "inheritedMetadata.labels"),
-            (
-                "spec.template.spec.affinity.nodeAffinity",
-                "affinity.nodeAffinity",
-            ),
-            (
-                "spec.template.spec.affinity.podAffinity",
-                "affinity.additionalPodAffinity",
-            ),
-            (
-                "spec.template.spec.affinity.podAntiAffinity",
-                "affinity.additionalPodAntiAffinity",
-            ),
-            ("spec.template.spec.nodeSelector", "affinity.nodeSelector"),
-            ("spec.template.spec.schedulerName", "schedulerName"),
+            (LABELS, "inheritedMetadata.labels"),
+            (NODE_AFFINITY, "affinity.nodeAffinity"),
+            (POD_AFFINITY, "affinity.additionalPodAffinity"),
+            (ANTI_AFFINITY, "affinity.additionalPodAntiAffinity"),
+            (NODE_SELECTOR, "affinity.nodeSelector"),
+            (SCHEDULER, "schedulerName"),
             (SPREAD, "topologySpreadConstraints"),
         ],
     };
@@ -135,7 +117,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
         &spec.get("affinity")?,
         &labels,
     )?
-    .shows_all(FACTS)
+    .operated(FACTS)
     .keeps_data(spec.path().field("storage"))
     .updates_in_turn("the operator restarts one instance at a time, and the primary last");
     pods = standbys(pods, cluster, instances)?;
@@ -191,28 +173,20 @@ fn keep_apart(
         affinity.get("podAntiAffinityType")?,
         affinity.get("topologyKey")?,
     );
-    let zones = format!(
-        "if the cluster has a zone for each instance, set {} to {ZONE}, and {} to required",
-        key.path(),
-        kind.path()
-    );
     if switch.boolean()? == Some(false) {
         let text = format!("set {} to true", switch.path());
         return Ok(pods.advise(&[NO_ANTI_AFFINITY], Edit::set(switch.path(), true), text));
     }
-    pods = pods.with_advice(Advice::new(&[ZONE_MAJORITY], key.path(), zones));
+    let domain = key.string()?.filter(|key| !key.is_empty()).unwrap_or(HOST);
     if kind.string()? == Some("required") {
-        pods.require_apart(
-            labels,
-            key.string()?.filter(|key| !key.is_empty()).unwrap_or(HOST),
-        );
+        pods.require_apart(labels, domain);
         return Ok(pods);
     }
 
-    pods.prefer_apart(key.string()?.filter(|key| !key.is_empty()).unwrap_or(HOST));
+    pods.prefer_apart(domain);
     let mut text = format!("set {} to required", kind.path());
-    if let Some(key) = key.string()?.filter(|key| !["", HOST].contains(key)) {
-        text = format!("if the nodes have a value of {key} for each instance, {text}");
+    if domain != HOST {
+        text = format!("if the nodes have a value of {domain} for each instance, {text}");
     }
     Ok(pods.advise(&[ONLY_PREFERRED], Edit::set(kind.path(), "required"), text))
 }
@@ -253,19 +227,18 @@ fn standbys(pods: Created, cluster: &Node<'_>, instances: i64) -> Result<Created
         let reason = format!(
             "with failoverQuorum, the operator promotes a replica only if at most {number} of the instances are missing"
         );
-        let statement = Statement::number(Fact::Tolerated, number.into(), reason);
-        pods = pods.state(statement.at(synchronous.path()));
+        pods = pods.tolerates(number.into(), reason, "", synchronous.path());
     }
 
     // The map itself names the copies that leave none to spare.
     for own in copies::standbys(cluster, &[])? {
         if let Some(tolerated @ 1..) = own.tolerated {
-            let statement = Statement::number(
-                Fact::Tolerated,
+            pods = pods.tolerates(
                 tolerated,
                 format!("the Cluster {}", own.reason),
+                "",
+                own.path,
             );
-            pods = pods.state(statement.at(own.path));
         }
     }
     Ok(pods)
@@ -289,43 +262,30 @@ fn with_budget(
         return Ok(vec![pods.advise(
             &[MISSING_BUDGET],
             Edit::remove(switch),
-            "remove spec.enablePDB, so that the operator creates its budgets",
+            "remove spec.enablePDB, so that the operator creates its PDBs",
         )]);
     }
 
     if instances > 1 {
         if is_lifted && instances > 2 {
-            let reason = "during the maintenance window, the replicas have no budget";
+            let reason = "during the maintenance window, the replicas have no PDB";
             let fix = "drain one node at a time, and then set spec.nodeMaintenanceWindow.inProgress to false";
             pods = pods.state(Statement::at_risk(Fact::Evicted, reason, fix).at(window.path()));
         }
-        return Ok(vec![
-            budget(
-                cluster,
-                name,
-                labels,
-                &json!({ "maxUnavailable": 1 }),
-                (cluster, &[]),
-            )?,
-            pods,
-        ]);
+        let budget = budget(cluster, name, labels, &json!({ "maxUnavailable": 1 }))?;
+        return Ok(vec![budget, pods]);
     }
     if is_lifted {
         return Ok(vec![pods]);
     }
 
-    let budget = budget(
-        cluster,
-        &format!("{name}-primary"),
-        labels,
-        &json!({ "minAvailable": 1 }),
-        (cluster, &[]),
-    )?;
+    let name = format!("{name}-primary");
+    let budget = budget(cluster, &name, labels, &json!({ "minAvailable": 1 }))?;
     let budget = if reuses_claims {
         let text = "set spec.enablePDB to false, and accept that a drain interrupts the database; or set spec.instances to 3";
         budget.advise(&[BLOCKS_DRAINS], Edit::set(switch, false), text)
     } else {
-        let text = "set spec.instances to 3; keep the budget, because with reusePVC: false an eviction deletes the only copy of the data";
+        let text = "set spec.instances to 3; keep the PDB, because with reusePVC: false an eviction deletes the only copy of the data";
         budget.advise(
             &[BLOCKS_DRAINS],
             Edit::set(Path::fields("spec.instances"), 3),

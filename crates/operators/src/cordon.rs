@@ -29,6 +29,6 @@ pub const REACTIONS: [Reaction; 3] = [
     Reaction {
         label: ("longhorn.io/component", "instance-manager"),
         needs_replica: false,
-        reason: "Longhorn deletes this budget after the cordon, once its volumes are safe without the node",
+        reason: "Longhorn deletes this PDB after the cordon, once its volumes are safe without the node",
     },
 ];

@@ -6,8 +6,8 @@ use workload::path::Segment;
 use workload::{FieldError, Node, Path};
 
 use crate::codes::{
-    CANNOT_REJOIN, DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, EVEN_MEMBERS, LOSES_ONLY_COPY,
-    TOO_FEW_MEMBERS,
+    BLOCKS_DRAINS, CANNOT_REJOIN, DATA_IN_EMPTY_DIR, DATA_IN_NO_VOLUME, EVEN_MEMBERS,
+    HOLDS_NOTHING_BACK, LOSES_ONLY_COPY, MAY_LOSE_QUORUM, TOO_FEW_MEMBERS,
 };
 use crate::remarks::{Advice, Doubt, Refusal, Undecided};
 
@@ -38,8 +38,11 @@ pub const LOST_DATA: &[&str] = &[
     DATA_IN_NO_VOLUME,
 ];
 
+/// The codes of the findings about the limit of a budget.
+pub(crate) const WRONG_LIMIT: &[&str] = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
+
 /// An object that an operator creates from a custom resource.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is independent of the others"
@@ -117,6 +120,22 @@ impl Created {
         }
     }
 
+    /// Says that `part` of the custom resource describes the object, and copies `fields` from there.
+    pub(crate) fn set_in(
+        mut self,
+        part: &Node<'_>,
+        fields: &[(&str, &'static str)],
+    ) -> Result<Self, FieldError> {
+        self.part = part.path();
+        self.copy(part, fields)?;
+        Ok(self)
+    }
+
+    /// Returns the spec of the pods of a StatefulSet.
+    pub(crate) fn pod(&mut self) -> &mut Value {
+        &mut self.object["spec"]["template"]["spec"]
+    }
+
     /// Gives the object an annotation of Quorate.
     pub(crate) fn annotate(self, key: &str, value: &str) -> Self {
         self.mark(&format!("{PREFIX}{key}"), value)
@@ -148,36 +167,12 @@ impl Created {
     /// Says that the data of each member is deleted with its pod, because of the field at `path`.
     pub(crate) fn lose_data(mut self, path: Path, text: impl Into<String>) -> Self {
         let volume = json!({ "name": DATA, "emptyDir": {} });
-        if let Some(Value::Array(volumes)) = self.object.pointer_mut("/spec/template/spec/volumes")
-        {
-            volumes.push(volume);
-        } else {
-            merge(
-                &mut self.object,
-                json!({ "spec": { "template": { "spec": { "volumes": [volume] } } } }),
-            );
-        }
+        list(&mut self.pod()["volumes"]).push(volume);
 
         let advice = Advice::new(LOST_DATA, path, text);
         let reason = "the data of each member is deleted with its pod";
         let risk = Statement::at_risk(Fact::Data, reason, &advice.text);
         self.state(risk.at(path)).with_advice(advice)
-    }
-
-    /// Copies `fields` from `part` of the custom resource into the container. Each has its name in the container first.
-    pub(crate) fn copy_to_container(
-        &mut self,
-        part: &Node<'_>,
-        fields: &[(&'static str, &'static str)],
-    ) -> Result<(), FieldError> {
-        for (field, source) in fields {
-            let source = part.dig(source)?;
-            if let Some(value) = source.value() {
-                self.object["spec"]["template"]["spec"]["containers"][0][*field] = value.clone();
-            }
-            self.trace(container().field(field), source.path());
-        }
-        Ok(())
     }
 
     /// Says that the field of the custom resource at `source` sets `field` of the object.
@@ -207,15 +202,11 @@ impl Created {
         for (field, source) in fields {
             let (field, source) = (Path::fields(field), part.dig(source)?);
             if let Some(value) = source.value() {
-                let nested =
-                    field
-                        .segments()
-                        .into_iter()
-                        .rev()
-                        .fold(value.clone(), |value, segment| match segment {
-                            Segment::Field(name) | Segment::Key(name) => json!({ name: value }),
-                            Segment::Index(_) => value,
-                        });
+                let wrap = |value, segment| match segment {
+                    Segment::Field(name) | Segment::Key(name) => json!({ name: value }),
+                    Segment::Index(_) => value,
+                };
+                let nested = field.segments().into_iter().rev().fold(value.clone(), wrap);
                 merge(&mut self.object, nested);
                 self.fields.insert(0, (field, source.path()));
             } else {
@@ -227,12 +218,8 @@ impl Created {
     }
 }
 
-/// Returns the place of the container in a StatefulSet.
-pub(crate) fn container() -> Path {
-    Path::fields("spec.template.spec.containers").index(0)
-}
-
 /// The pods that an operator creates for a custom resource.
+#[derive(Default)]
 pub(crate) struct Pods<'a> {
     /// The name of their StatefulSet.
     pub(crate) name: String,
@@ -257,8 +244,10 @@ impl Pods<'_> {
         resource: &Node<'_>,
         part: &Node<'_>,
     ) -> Result<Created, FieldError> {
-        let spec = json!({ "replicas": 1, "podManagementPolicy": "Parallel", "template": { "spec": self.defaults } });
+        let spec =
+            json!({ "replicas": 1, "podManagementPolicy": "Parallel", "template": { "spec": {} } });
         let mut created = new(resource, "apps/v1", "StatefulSet", &self.name, &spec)?;
+        merge(created.pod(), self.defaults);
         created.copy(part, self.fields)?;
         (created.part, created.peers) = (part.path(), self.selector.clone());
 
@@ -279,24 +268,17 @@ impl Pods<'_> {
     }
 }
 
-/// Returns the PodDisruptionBudget that an operator creates for the pods with the labels `selector`, if it is not `null`. `fields` are
-/// those that the user can set in `part` of the custom resource.
+/// Returns the PodDisruptionBudget that an operator creates for the pods with the labels `selector`, if it is not `null`.
 pub(crate) fn budget(
     resource: &Node<'_>,
     name: &str,
     selector: &Value,
     limit: &Value,
-    (part, fields): (&Node<'_>, &[(&str, &'static str)]),
 ) -> Result<Created, FieldError> {
     let mut created = new(resource, "policy/v1", "PodDisruptionBudget", name, limit)?;
     if !selector.is_null() {
-        merge(
-            &mut created.object,
-            json!({ "spec": { "selector": { "matchLabels": selector } } }),
-        );
+        created.object["spec"]["selector"] = json!({ "matchLabels": selector });
     }
-    created.copy(part, fields)?;
-    created.part = part.path();
     Ok(created)
 }
 
@@ -316,39 +298,19 @@ pub(crate) fn new(
 ) -> Result<Created, FieldError> {
     let mut object = json!({ "apiVersion": api_version, "kind": kind, "metadata": { "name": name }, "spec": spec });
     if let Some(namespace) = resource.string_at("metadata.namespace")? {
-        merge(
-            &mut object,
-            json!({ "metadata": { "namespace": namespace } }),
-        );
+        object["metadata"]["namespace"] = namespace.into();
     }
     // Exemptions, and how the members decide.
     for (key, value) in resource.string_map_at("metadata.annotations")? {
         if key.starts_with(PREFIX) {
-            merge(
-                &mut object,
-                json!({ "metadata": { "annotations": { key: value } } }),
-            );
+            object["metadata"]["annotations"][key] = value.into();
         }
     }
     let metadata = Path::fields("metadata");
     Ok(Created {
         object,
-        checks_count: false,
-        admits_members: false,
-        is_proxy: false,
-        is_rolled_by_kubernetes: false,
-        voters: None,
-        statements: Vec::new(),
-        doubts: Vec::new(),
-        undecided: Vec::new(),
-        refusals: Vec::new(),
-        parent: None,
-        advice: Vec::new(),
-        is_never_updated: false,
-        peers: Value::Null,
-        part: Path::root(),
-        inherited: Vec::new(),
         fields: vec![(metadata, metadata)],
+        ..Created::default()
     })
 }
 
@@ -382,4 +344,15 @@ pub(crate) fn required_apart(labels: &Value, topology_key: &str) -> Value {
 /// Returns a count, or `default` if it is absent.
 pub(crate) fn count(part: &Node<'_>, field: &'static str, default: i64) -> Result<i64, FieldError> {
     Ok(part.int32_at(field)?.map_or(default, i64::from))
+}
+
+/// Returns the list in `value`, and creates it if it is missing.
+pub(crate) fn list(value: &mut Value) -> &mut Vec<Value> {
+    match value {
+        Value::Array(items) => items,
+        other => {
+            *other = Value::Array(Vec::new());
+            list(other)
+        }
+    }
 }

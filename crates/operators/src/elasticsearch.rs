@@ -11,9 +11,11 @@ use workload::{FieldError, Node};
 
 use crate::advice::Advice;
 use crate::codes::{BLOCKS_DRAINS, MISSING_BUDGET};
-use crate::created::{Created, Pods, ZONE, budget, count, preferred_apart};
+use crate::created::{Created, Pods, ZONE, budget, count, list, preferred_apart};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, Summary};
-use crate::pod::{list, named};
+use crate::neighbours::Neighbours;
+use crate::pod::named;
 
 /// Stands for the unknown number of nodes in a node set without a count.
 const AUTOSCALED: i64 = 3;
@@ -21,21 +23,21 @@ const AUTOSCALED: i64 = 3;
 const CLUSTER: &str = "elasticsearch.k8s.elastic.co/cluster-name";
 const DATA: &str = "elasticsearch-data";
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "the operator gives each node the addresses of the masters",
-    ),
-    (
-        Fact::Readiness,
-        "the operator allows an eviction only while the cluster is healthy",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod finds the masters, and joins again",
-    ),
-    (Fact::Restarts, "the operator starts all nodes at once"),
+/// The roles that hold a part of the data.
+const TIERS: [&str; 5] = [
+    "data_cold",
+    "data_content",
+    "data_frozen",
+    "data_hot",
+    "data_warm",
 ];
+
+const FACTS: &Operated = &Operated {
+    one_cluster: "the operator gives each node the addresses of the masters",
+    readiness: "the operator allows an eviction only while the cluster is healthy",
+    rejoins: "a new pod finds the masters, and joins again",
+    restarts: "the operator starts all nodes at once",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -47,7 +49,7 @@ pub(crate) fn models() -> Vec<Model> {
         members: "`spec.nodeSets[].count`",
         budget: "one eviction at a time, but never the only node that has a given role",
         apart: "preferred",
-        storage: "a claim",
+        storage: "a PVC",
     };
     let model = operator
         .model(
@@ -69,7 +71,7 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns what the operator creates from an `Elasticsearch`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let name = cluster.text_at("metadata.name")?;
     let node_sets = cluster.items_at("spec.nodeSets")?;
     let masters: Vec<_> = node_sets
@@ -90,11 +92,12 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
 
     let mut created = Vec::new();
     if !is_disabled {
+        let labels = json!({ CLUSTER: name });
         created.push(disruption_budget(
             cluster,
             &own_budget,
             &node_sets,
-            &json!({ CLUSTER: name }),
+            &labels,
         )?);
     }
     for set in &node_sets {
@@ -118,12 +121,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
             pods = pods.with_electable(electable, set.get("config")?.path(), fix);
         }
         if !is_master && nodes(set)? > 1 {
-            let statement = Statement::number(
-                Fact::Tolerated,
-                1,
-                "other nodes take over the shards of one",
-            );
-            pods = pods.state(statement.at(path));
+            pods = pods.tolerates(1, "other nodes take over the shards of one", "", path);
         }
         if is_disabled {
             let text = "remove spec.podDisruptionBudget, so that the operator creates one";
@@ -183,7 +181,7 @@ fn node_set(cluster: &Node<'_>, set: &Node<'_>) -> Result<Created, FieldError> {
     let containers = set.dig("podTemplate.spec.containers")?;
     let mut pods = pods
         .create(cluster, set)?
-        .shows_all(FACTS)
+        .operated(FACTS)
         .doubt_overrides(&containers, "elasticsearch")?;
     pods.object["spec"]["replicas"] = nodes(set)?.into();
 
@@ -225,8 +223,7 @@ fn spread_over_zones(
     }
     if !has_constraint {
         let constraint = json!({ "maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector });
-        list(&mut pods.object["spec"]["template"]["spec"]["topologySpreadConstraints"])
-            .push(constraint);
+        list(&mut pods.pod()["topologySpreadConstraints"]).push(constraint);
     }
 
     let zones = awareness.get("zones")?;
@@ -255,16 +252,9 @@ fn updates(pods: Created, cluster: &Node<'_>, set: &Node<'_>) -> Result<Created,
         return Ok(pods.updates_in_turn("the operator restarts one node at a time"));
     }
 
-    let statement = Statement::number(
-        Fact::Updated,
-        at_once,
-        format!("an update can restart {at_once} nodes at once"),
-    );
-    Ok(pods.state(
-        statement
-            .improved_by(format!("set {} to 1", limit.path()))
-            .at(limit.path()),
-    ))
+    let reason = format!("an update can restart {at_once} nodes at once");
+    let statement = Statement::number(Fact::Updated, at_once, reason).at(limit.path());
+    Ok(pods.state(statement.improved_by(format!("set {} to 1", limit.path()))))
 }
 
 /// Returns the labels of the pods beside those of the cluster and the StatefulSet: `NewPodLabels` in `pkg/controller/elasticsearch/label`.
@@ -274,20 +264,16 @@ fn common_labels(cluster: &Node<'_>, set: &Node<'_>) -> Result<Value, FieldError
         "elasticsearch.k8s.elastic.co/http-scheme": "https",
         "elasticsearch.k8s.elastic.co/version": cluster.text_at("spec.version")?,
     });
-    for role in [
+    let others = [
         "master",
         "data",
-        "data_cold",
-        "data_content",
-        "data_frozen",
-        "data_hot",
-        "data_warm",
         "ingest",
         "ml",
         "transform",
         "remote_cluster_client",
         "voting_only",
-    ] {
+    ];
+    for role in others.into_iter().chain(TIERS) {
         labels[format!("elasticsearch.k8s.elastic.co/node-{role}")] =
             has_role(set, role).to_string().into();
     }
@@ -303,13 +289,7 @@ fn disruption_budget(
 ) -> Result<Created, FieldError> {
     let name = format!("{}-es-default", cluster.text_at("metadata.name")?);
     if own.dig("spec")?.is_present() {
-        return budget(
-            cluster,
-            &name,
-            &Value::Null,
-            &json!({}),
-            (own, &[("spec", "spec")]),
-        );
+        return budget(cluster, &name, &Value::Null, &json!({}))?.set_in(own, &[("spec", "spec")]);
     }
     let mut total = 0;
     for set in node_sets {
@@ -336,7 +316,7 @@ fn disruption_budget(
     }
     let evictions = i64::from(edits.is_empty());
     let limit = json!({ "minAvailable": total - evictions });
-    let mut budget = budget(cluster, &name, labels, &limit, (own, &[]))?;
+    let mut budget = budget(cluster, &name, labels, &limit)?.set_in(own, &[])?;
     if let Some(first) = edits.first() {
         let changes: Vec<_> = edits.iter().map(instruction).collect();
         let text = format!(
@@ -360,25 +340,18 @@ fn data(pods: Created, set: &Node<'_>, members: i64) -> Result<Created, FieldErr
     }
 
     let claims = set.get("volumeClaimTemplates")?;
-    Ok(
-        match (
-            named(&claims, DATA)?,
-            named(&set.dig("podTemplate.spec.volumes")?, DATA)?,
-        ) {
-            (Some(claim), _) => pods.keeps_data(claim.path()),
-            (None, Some(volume)) => pods.data_in(
-                &volume,
-                "remove this volume, so that the operator creates one that lasts",
-                members,
-            ),
-            (None, None) if claims.items()?.is_empty() => pods.keeps_data(set.path()),
-            (None, None) => pods.doubt(
-                &[Fact::Data],
-                claims.path(),
-                format!("no claim has the name {DATA}"),
-            ),
-        },
-    )
+    let claim = named(&claims, DATA)?;
+    let volume = named(&set.dig("podTemplate.spec.volumes")?, DATA)?;
+    let fix = "remove this volume, so that the operator creates one that lasts";
+    Ok(match (claim, volume) {
+        (Some(claim), _) => pods.keeps_data(claim.path()),
+        (None, Some(volume)) => pods.data_in(&volume, fix, members),
+        (None, None) if claims.items()?.is_empty() => pods.keeps_data(set.path()),
+        (None, None) => {
+            let reason = format!("no PVC has the name {DATA}");
+            pods.doubt(&[Fact::Data], claims.path(), reason)
+        }
+    })
 }
 
 /// Returns the number of nodes of a node set.
@@ -414,12 +387,5 @@ fn has_role(set: &Node<'_>, role: &str) -> bool {
 
 /// Returns whether the nodes do the work of a role. Nodes of each tier hold data.
 fn does_work(set: &Node<'_>, role: &str) -> bool {
-    let tiers = [
-        "data_cold",
-        "data_content",
-        "data_frozen",
-        "data_hot",
-        "data_warm",
-    ];
-    has_role(set, role) || role == "data" && tiers.iter().any(|tier| has_role(set, tier))
+    has_role(set, role) || role == "data" && TIERS.iter().any(|tier| has_role(set, tier))
 }

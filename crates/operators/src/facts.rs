@@ -16,6 +16,22 @@ pub use crate::remarks::{Doubt, Refusal};
 /// The condition of each fact that rests on the work of an operator.
 const OPERATOR_RUNS: &str = "the operator runs, and works like the version that Quorate knows";
 
+/// The facts that most operators take care of, each with the way in which one does.
+pub(crate) struct Operated {
+    pub(crate) one_cluster: &'static str,
+    pub(crate) readiness: &'static str,
+    pub(crate) rejoins: &'static str,
+    pub(crate) restarts: &'static str,
+}
+
+/// The same in words that fit any operator.
+pub(crate) const OPERATED: &Operated = &Operated {
+    one_cluster: "the operator joins the members",
+    readiness: "the operator checks that a member is back",
+    rejoins: "the operator lets a new pod join again",
+    restarts: "the operator starts the members again",
+};
+
 impl Created {
     /// Returns whether a doubt takes the proof from a finding of `policy` about this object.
     pub fn is_in_doubt(&self, policy: &str, code: &str) -> bool {
@@ -51,22 +67,19 @@ impl Created {
         self.state(Statement::shown(fact, reason).assuming(OPERATOR_RUNS))
     }
 
-    /// Does the same as [`Self::shows`] for several facts.
-    pub(crate) fn shows_all(self, facts: &[(Fact, &str)]) -> Self {
-        facts
-            .iter()
-            .fold(self, |set, (fact, reason)| set.shows(*fact, reason))
+    /// States the facts that the operator takes care of.
+    pub(crate) fn operated(self, by: &Operated) -> Self {
+        self.shows(Fact::OneCluster, by.one_cluster)
+            .shows(Fact::Readiness, by.readiness)
+            .shows(Fact::Rejoins, by.rejoins)
+            .shows(Fact::Restarts, by.restarts)
     }
 
     /// States that only `electable` members of the ensemble can lead it. `fix` lets more of them lead.
     pub(crate) fn with_electable(self, electable: i64, path: Path, fix: &str) -> Self {
         let noun = if electable == 1 { "member" } else { "members" };
         let reason = format!("only {electable} {noun} can be elected");
-        self.state(
-            Statement::number(Fact::Tolerated, electable - 1, reason)
-                .improved_by(fix)
-                .at(path),
-        )
+        self.tolerates(electable - 1, reason, fix, path)
     }
 
     /// States that the data outlives the pods, because of the field at `path`.
@@ -78,6 +91,18 @@ impl Created {
     /// States that an update replaces one member of the whole ensemble at a time.
     pub(crate) fn updates_in_turn(self, reason: &str) -> Self {
         self.state(Statement::number(Fact::Updated, 1, reason).assuming(OPERATOR_RUNS))
+    }
+
+    /// Does the same as [`Self::state`] for the number of members that may be missing.
+    pub(crate) fn tolerates(
+        self,
+        members: i64,
+        reason: impl Into<String>,
+        fix: impl Into<String>,
+        path: Path,
+    ) -> Self {
+        let statement = Statement::number(Fact::Tolerated, members, reason);
+        self.state(statement.improved_by(fix).at(path))
     }
 
     /// States that Kubernetes updates the pods, by `spec.updateStrategy` of the StatefulSet.

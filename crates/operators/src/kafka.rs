@@ -2,42 +2,32 @@
 //!
 //! A `Kafka` has one budget for the pods of all its node pools, unless a variable of the operator switches the budgets off. Strimzi keeps no pods apart.
 
-mod refused;
-
 use policy::{Fact, ObjectRef, Statement};
 use serde_json::{Value, json};
-use workload::catalogue::ContainerFacts;
+
 use workload::edit::{Edit, instruction};
 use workload::{FieldError, Node, Path};
 
 use crate::advice::Advice;
-use crate::codes::{
-    BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM, MISSING_BUDGET, NO_ANTI_AFFINITY,
-    ONLY_PREFERRED, OVERLAPPING_BUDGETS,
-};
+use crate::codes::{MISSING_BUDGET, NO_ANTI_AFFINITY, ONLY_PREFERRED, OVERLAPPING_BUDGETS};
 use crate::copies::{IN_SYNC, number};
-use crate::created::{Created, HOST, Pods, REQUIRED_TERMS, SPREAD, budget, count};
-use crate::facts::{Doubt, Refusal};
+use crate::created::{
+    Created, HOST, Pods, REQUIRED_TERMS, SPREAD, WRONG_LIMIT, budget, count, merge,
+};
+use crate::declared::{AFFINITY, LABELS, SCHEDULER};
+use crate::facts::{Doubt, Operated, Refusal};
 use crate::model::{Model, Operator, PLACEMENT, Summary};
+use crate::neighbours::{CLUSTER, GENERATION, Neighbours, NodePools};
 
-/// The label that names the `Kafka` of a node pool.
-const CLUSTER: &str = "strimzi.io/cluster";
-
-/// The variable of the operator that switches its budgets off:
-/// `documentation/modules/configuring/proc-disable-pod-disruption-budget-generation.adoc`.
-const GENERATION: &str = "STRIMZI_POD_DISRUPTION_BUDGET_GENERATION";
-
-/// Returns whether `object` runs the operator, and says that it must not create budgets.
-pub(crate) fn creates_no_budgets(object: &Value) -> bool {
-    let containers = object
-        .pointer("/spec/template/spec/containers")
-        .and_then(Value::as_array);
-    let mut values = containers
-        .into_iter()
-        .flatten()
-        .filter_map(|it| ContainerFacts::read(it).value(GENERATION));
-    values.any(|value| value.eq_ignore_ascii_case("false"))
-}
+/// The fields that the model reads in `spec.kafka` and `spec.zookeeper`.
+const PART: &[&str] = &[
+    "jvmOptions",
+    "replicas",
+    "resources",
+    "storage",
+    "template.pod",
+    "template.podDisruptionBudget",
+];
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -57,21 +47,9 @@ pub(crate) fn models() -> Vec<Model> {
             summary("`replicas` of `spec.zookeeper`, and without node pools of `spec.kafka`"),
             cluster,
         )
-        .reading(&[
-            "spec.kafka.config",
-            "spec.kafka.jvmOptions",
-            "spec.kafka.replicas",
-            "spec.kafka.resources",
-            "spec.kafka.storage",
-            "spec.kafka.template.pod",
-            "spec.kafka.template.podDisruptionBudget",
-            "spec.zookeeper.jvmOptions",
-            "spec.zookeeper.replicas",
-            "spec.zookeeper.resources",
-            "spec.zookeeper.storage",
-            "spec.zookeeper.template.pod",
-            "spec.zookeeper.template.podDisruptionBudget",
-        ]);
+        .reading(&["spec.kafka.config"])
+        .reading_below("spec.kafka", PART)
+        .reading_below("spec.zookeeper", PART);
     let pool = operator
         .model(
             ("kafka.strimzi.io", "KafkaNodePool"),
@@ -91,33 +69,18 @@ pub(crate) fn models() -> Vec<Model> {
 
 /// The fields of the pods, below a node pool or a part of a `Kafka`.
 const POD: &[(&str, &str)] = &[
-    (
-        "spec.template.metadata.labels",
-        "template.pod.metadata.labels",
-    ),
-    ("spec.template.spec.affinity", "template.pod.affinity"),
-    (
-        "spec.template.spec.schedulerName",
-        "template.pod.schedulerName",
-    ),
+    (LABELS, "template.pod.metadata.labels"),
+    (AFFINITY, "template.pod.affinity"),
+    (SCHEDULER, "template.pod.schedulerName"),
     (SPREAD, "template.pod.topologySpreadConstraints"),
 ];
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "Strimzi lists the members in their configuration",
-    ),
-    (
-        Fact::Readiness,
-        "Strimzi's probe waits until the server has started",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod has the name and the identity of the old one",
-    ),
-    (Fact::Restarts, "Strimzi starts all pods at once"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "Strimzi lists the members in their configuration",
+    readiness: "Strimzi's probe waits until the server has started",
+    rejoins: "a new pod has the name and the identity of the old one",
+    restarts: "Strimzi starts all pods at once",
+};
 
 /// Returns the pods of `own`, which is the spec of a node pool or a part of a `Kafka`, with all that these have in common.
 fn servers(
@@ -163,24 +126,21 @@ fn servers(
         }
     }
     Ok(pods
-        .shows_all(FACTS)
+        .operated(FACTS)
         .updates_in_turn("Strimzi restarts one pod at a time"))
 }
 
 /// Returns whether `spec.kafka` has a part of a template that node pools inherit.
 fn has_pool_template(kafka: &Node<'_>) -> bool {
     let parts = kafka.value_at("template").and_then(Value::as_object);
+    let inherited = [
+        "podSet",
+        "persistentVolumeClaim",
+        "kafkaContainer",
+        "initContainer",
+    ];
     let mut parts = parts.into_iter().flatten().map(|(name, _)| name.as_str());
-    parts.any(|name| {
-        name.starts_with("perPod")
-            || [
-                "podSet",
-                "persistentVolumeClaim",
-                "kafkaContainer",
-                "initContainer",
-            ]
-            .contains(&name)
-    })
+    parts.any(|name| name.starts_with("perPod") || inherited.contains(&name))
 }
 
 /// The settings that must not exceed the number of brokers: `validateIntConfigProperty` in `KafkaCluster.java`.
@@ -221,18 +181,17 @@ fn stop_operator(mut pods: Created, kafka: &Node<'_>, brokers: i64) -> Result<Cr
 }
 
 /// Returns what Strimzi creates from a `KafkaNodePool`.
-fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
-    let Some(cluster) = cluster_of(pool)? else {
-        let label = pool.dig("metadata.labels")?.entry(CLUSTER)?;
+fn pool(pool: &Node<'_>, others: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
+    let label = pool.dig("metadata.labels")?.entry(CLUSTER)?;
+    let Some(cluster) = label.string()? else {
         return Err(FieldError::new(
             &label,
             "without it, the node pool belongs to no Kafka",
         ));
     };
     let (name, spec) = (pool.text_at("metadata.name")?, pool.get("spec")?);
-    let (roles, pools) = (spec.strings_at("roles")?, pools_of(cluster, others));
-    let mut kafkas = others.iter().map(|other| Node::root(other));
-    let kafka = kafkas.find(|other| is_kafka(other, cluster));
+    let (roles, pools) = (spec.strings_at("roles")?, others.pools_of(cluster));
+    let kafka = others.kafkas.get(cluster).map(|kafka| Node::root(kafka));
     let shared = kafka.map(|kafka| kafka.dig("spec.kafka")).transpose()?;
 
     let mut selector = labels(cluster, "kafka");
@@ -257,45 +216,34 @@ fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> 
             namespace: None,
             name: Some(cluster.to_owned()),
         });
-        pods = advise_kafka(pods, cluster, pools.len());
+        pods = advise_kafka(pods, cluster, pools.count);
     } else if spec.value_at("template.pod").is_none() {
         let reason =
             format!("the pods have the template of Kafka {cluster}, which is not in the input");
         pods = pods.doubt(PLACEMENT, spec.path(), reason);
     }
 
-    let with_role = |role| {
-        let has_role = |pool: &&Node<'_>| {
-            pool.strings_at("spec.roles")
-                .is_ok_and(|roles| roles.contains(&role))
-        };
-        pools
-            .iter()
-            .filter(has_role)
-            .map(replicas)
-            .collect::<Vec<_>>()
-    };
-    let (controllers, is_controller) = (with_role("controller"), roles.contains(&"controller"));
-    let total = if is_controller {
-        controllers.iter().sum()
-    } else {
-        replicas(pool)
-    };
+    let is_controller = roles.contains(&"controller");
     let path = spec.get("replicas")?.path();
-    if controllers.len() > 1 && is_controller {
+    if pools.with_controllers > 1 && is_controller {
         let peers = json!({ "strimzi.io/name": format!("{cluster}-kafka"), "strimzi.io/controller-role": "true" });
         pods = pods
-            .in_ensemble(&format!("Kafka {cluster}"), path, total, "node pools")
+            .in_ensemble(
+                &format!("Kafka {cluster}"),
+                path,
+                pools.controllers,
+                "node pools",
+            )
             .with_peers(peers);
     }
-    let brokers = with_role("broker").iter().sum();
+    let NodePools { brokers, nodes, .. } = pools;
     if roles.contains(&"broker") {
         pods = spare_brokers(pods, shared.as_ref(), brokers, path, is_controller)?;
     }
     if let Some(kafka) = kafka {
         pods = stop_operator(pods, &kafka, brokers)?;
     }
-    if let Some(reason) = refused::incomplete(kafka.as_ref(), &pools, others) {
+    if let Some(reason) = incomplete(kafka, pools, others) {
         let settle = "give the Kafka node pools for both roles, and add them to the input";
         pods = pods.state(
             Statement::doubt("missing-node-pools", Fact::Running, reason, settle).at(spec.path()),
@@ -304,7 +252,7 @@ fn pool(pool: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> 
     pods = data(pods, &spec.get("storage")?, is_controller)?;
 
     // The budget belongs to a Kafka that is not here. Its default is sound.
-    let nodes = pools.iter().map(replicas).sum();
+
     pods = advise_budget(pods, others, nodes, path);
     let budget = match kafka {
         None => disruption_budget(pool, others, cluster, "kafka", nodes)?,
@@ -363,16 +311,21 @@ fn spare_brokers(
 }
 
 /// Returns what Strimzi creates from a `Kafka`. Up to version 0.45, it can have brokers of its own, and a ZooKeeper.
-fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn cluster(kafka: &Node<'_>, others: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let name = kafka.text_at("metadata.name")?;
-    let (pools, annotations) = (pools_of(name, others), kafka.dig("metadata.annotations")?);
+    let (pools, annotations) = (others.pools_of(name), kafka.dig("metadata.annotations")?);
     let is_enabled =
         |key| Ok::<_, FieldError>(annotations.entry(key)?.string()? == Some("enabled"));
 
     let (mut created, mut parts) = (Vec::new(), Vec::new());
-    if !pools.is_empty() {
-        let nodes = pools.iter().map(replicas).sum();
-        created.extend(disruption_budget(kafka, others, name, "kafka", nodes)?);
+    if pools.count > 0 {
+        created.extend(disruption_budget(
+            kafka,
+            others,
+            name,
+            "kafka",
+            pools.nodes,
+        )?);
     } else if is_enabled("strimzi.io/node-pools")?
         || kafka.value_at("spec.kafka.replicas").is_none()
     {
@@ -422,14 +375,13 @@ fn cluster(kafka: &Node<'_>, others: &[&Value]) -> Result<Vec<Created>, FieldErr
 
 /// Adds the right budget if the operator creates none. It cannot have `maxUnavailable`, because the controller of the pods has no `scale`:
 /// <https://kubernetes.io/docs/tasks/run-application/configure-pdb/#arbitrary-controllers-and-selectors>.
-fn advise_budget(pods: Created, others: &[&Value], nodes: i64, path: Path) -> Created {
-    let mut pods = pods;
-    if others.iter().any(|other| creates_no_budgets(other)) {
+fn advise_budget(mut pods: Created, others: &Neighbours<'_>, nodes: i64, path: Path) -> Created {
+    if others.lacks_kafka_budgets {
         let text = format!(
             "create a PodDisruptionBudget with minAvailable: {}; maxUnavailable does not work for pods of Strimzi",
             (nodes - 1).max(0)
         );
-        pods = pods.with_advice(Advice::new(&[MISSING_BUDGET], path, text));
+        pods = pods.recommend(&[MISSING_BUDGET], path, text);
     }
     pods
 }
@@ -461,57 +413,49 @@ fn data(pods: Created, storage: &Node<'_>, is_controller: bool) -> Result<Create
     });
     let temporary: Vec<_> = volumes.iter().filter(is_temporary).collect();
 
-    Ok(
-        match (
-            temporary.first(),
-            of_log.filter(|it| is_controller && is_temporary(it)),
-        ) {
-            (None, _) => pods.keeps_data(path),
-            _ if temporary.len() == volumes.len() => pods.lose_data(path, LASTING),
-            (_, Some(of_log)) => pods.lose_data(of_log.path(), LASTING),
-            (Some(volume), None) => {
-                let reason = "the partitions in an ephemeral volume are deleted with the pod";
-                pods.state(Statement::at_risk(Fact::Data, reason, LASTING).at(volume.path()))
-            }
-        },
-    )
+    let of_log = of_log.filter(|it| is_controller && is_temporary(it));
+
+    Ok(match (temporary.first(), of_log) {
+        (None, _) => pods.keeps_data(path),
+        _ if temporary.len() == volumes.len() => pods.lose_data(path, LASTING),
+        (_, Some(of_log)) => pods.lose_data(of_log.path(), LASTING),
+        (Some(volume), None) => {
+            let reason = "the partitions in an ephemeral volume are deleted with the pod";
+            pods.state(Statement::at_risk(Fact::Data, reason, LASTING).at(volume.path()))
+        }
+    })
 }
 
 /// Returns the budget for the `nodes` pods of a part of the cluster, unless the operator creates none. Strimzi turns `maxUnavailable` into a
 /// number of pods that stay.
 fn disruption_budget(
     resource: &Node<'_>,
-    others: &[&Value],
+    others: &Neighbours<'_>,
     cluster: &str,
     part: &'static str,
     nodes: i64,
 ) -> Result<Option<Created>, FieldError> {
-    if others.iter().any(|other| creates_no_budgets(other)) {
+    if others.lacks_kafka_budgets {
         return Ok(None);
     }
     let own = resource.dig("spec")?.get(part)?;
     let limit = own.dig("template.podDisruptionBudget.maxUnavailable")?;
     let unavailable = limit.int32()?.map_or(1, i64::from);
     let stay = json!({ "minAvailable": (nodes - unavailable).max(0) });
-    let mut budget = budget(
-        resource,
-        &format!("{cluster}-{part}"),
-        &labels(cluster, part),
-        &stay,
-        (&own, &[]),
-    )?;
+    let name = format!("{cluster}-{part}");
+    let mut budget = budget(resource, &name, &labels(cluster, part), &stay)?.set_in(&own, &[])?;
     let path = limit.path();
     let mut text = format!("set {path} to 1");
     if unavailable == 0 {
         text += "; 0 is right only with the Strimzi Drain Cleaner in its legacy mode";
     }
-    let codes = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
+
     budget.advice.push(Advice {
         may_be_right: unavailable == 0,
-        ..Advice::new(codes, path, text).with_edits(vec![Edit::set(path, 1)])
+        ..Advice::new(WRONG_LIMIT, path, text).with_edits(vec![Edit::set(path, 1)])
     });
     let text =
-        format!("delete this budget, unless the Deployment of Strimzi sets {GENERATION} to false");
+        format!("delete this PDB, unless the Deployment of Strimzi sets {GENERATION} to false");
     budget
         .advice
         .push(Advice::new(&[OVERLAPPING_BUDGETS], path, text).may_be_right());
@@ -527,28 +471,21 @@ fn labels(cluster: &str, part: &str) -> Value {
 fn common_labels(resource: &Node<'_>, cluster: &str, part: &str) -> Value {
     const RECOMMENDED: &str = "app.kubernetes.io/";
     let mut labels = json!({});
-    for (key, value) in resource
+    let own = resource
         .string_map_at("metadata.labels")
-        .unwrap_or_default()
-    {
-        if !key.starts_with(RECOMMENDED) {
-            labels[key] = value.into();
-        }
+        .unwrap_or_default();
+    for (key, value) in own.iter().filter(|(key, _)| !key.starts_with(RECOMMENDED)) {
+        labels[key] = (*value).into();
     }
-    let recommended = [
-        ("strimzi.io/controller", "strimzipodset".to_owned()),
-        ("strimzi.io/component-type", part.to_owned()),
-        ("app.kubernetes.io/name", part.to_owned()),
-        ("app.kubernetes.io/instance", cluster.to_owned()),
-        ("app.kubernetes.io/part-of", format!("strimzi-{cluster}")),
-        (
-            "app.kubernetes.io/managed-by",
-            "strimzi-cluster-operator".to_owned(),
-        ),
-    ];
-    for (key, value) in recommended {
-        labels[key] = value.into();
-    }
+    let recommended = json!({
+        "strimzi.io/controller": "strimzipodset",
+        "strimzi.io/component-type": part,
+        "app.kubernetes.io/name": part,
+        "app.kubernetes.io/instance": cluster,
+        "app.kubernetes.io/part-of": format!("strimzi-{cluster}"),
+        "app.kubernetes.io/managed-by": "strimzi-cluster-operator",
+    });
+    merge(&mut labels, recommended);
     labels
 }
 
@@ -556,29 +493,26 @@ fn server(roles: &str) -> Value {
     json!({ "name": "kafka", "image": "kafka", "env": [{ "name": "KAFKA_PROCESS_ROLES", "value": roles }] })
 }
 
-/// Returns the name of the `Kafka` that a node pool belongs to.
-fn cluster_of<'a>(pool: &Node<'a>) -> Result<Option<&'a str>, FieldError> {
-    pool.dig("metadata.labels")?.entry(CLUSTER)?.string()
-}
+/// Returns why the `pools` of a `Kafka` may not form a cluster.
+fn incomplete(
+    kafka: Option<Node<'_>>,
+    pools: NodePools,
+    others: &Neighbours<'_>,
+) -> Option<&'static str> {
+    let Some(kafka) = kafka else {
+        let has_other = !others.kafkas.is_empty();
+        return has_other.then_some("the node pool names none of the Kafkas in the input");
+    };
+    let annotations = kafka.value_at("metadata.annotations").unwrap_or_default();
+    let has_zookeeper = kafka.value_at("spec.zookeeper").is_some();
 
-fn is_kafka(resource: &Node<'_>, name: &str) -> bool {
-    let has = |field, value| resource.text_at(field).is_ok_and(|text| text == value);
-    has("kind", "Kafka") && has("metadata.name", name)
-}
-
-/// Returns the node pools of the `Kafka` of this name. One that cannot be read is a finding of its own.
-fn pools_of<'a>(cluster: &str, others: &[&'a Value]) -> Vec<Node<'a>> {
-    let pools = others.iter().map(|other| Node::root(other));
-    let pools = pools.filter(|other| {
-        other
-            .text_at("kind")
-            .is_ok_and(|kind| kind == "KafkaNodePool")
-    });
-    pools
-        .filter(|pool| cluster_of(pool).is_ok_and(|name| name == Some(cluster)))
-        .collect()
-}
-
-fn replicas(pool: &Node<'_>) -> i64 {
-    count(pool, "spec.replicas", 0).unwrap_or(0)
+    if annotations["strimzi.io/node-pools"] == "disabled" {
+        Some("an annotation of the Kafka switches node pools off")
+    } else if annotations["strimzi.io/kraft"] == "disabled" && !has_zookeeper {
+        Some("the Kafka has neither KRaft nor a ZooKeeper")
+    } else if pools.controllers < 1 && !has_zookeeper {
+        Some("no node pool of the Kafka in the input has controllers")
+    } else {
+        (pools.brokers < 1).then_some("no node pool of the Kafka in the input has brokers")
+    }
 }

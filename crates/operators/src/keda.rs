@@ -1,10 +1,11 @@
 //! KEDA: <https://github.com/kedacore/keda>, `controllers/keda/hpa.go`.
 
-use serde_json::{Value, json};
+use serde_json::json;
 use workload::{FieldError, Node};
 
 use crate::created::{Created, new};
 use crate::model::{Model, Operator, Summary};
+use crate::neighbours::Neighbours;
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -26,7 +27,7 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns the `HorizontalPodAutoscaler` that KEDA creates from a `ScaledObject`.
-fn create(scaled: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(scaled: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let name = match scaled.text_at("spec.advanced.horizontalPodAutoscalerConfig.name")? {
         "" => format!("keda-hpa-{}", scaled.text_at("metadata.name")?),
         name => name.to_owned(),

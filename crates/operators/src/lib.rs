@@ -22,6 +22,7 @@ mod keda;
 mod labels;
 pub mod model;
 mod mongodb;
+mod neighbours;
 mod not_judged;
 mod opensearch;
 mod owner;
@@ -45,6 +46,7 @@ pub use created::{Created, LOST_DATA};
 pub use facts::{Doubt, Refusal};
 pub use labels::Undecided;
 pub use model::Model;
+pub use neighbours::Neighbours;
 pub use not_judged::{is_deployer, not_judged, seems_stateful};
 pub use owner::owner_of_budget;
 
@@ -94,15 +96,14 @@ pub fn is_system(group: &str, kind: &str) -> bool {
 
 /// Returns whether an object of Kubernetes configures an operator, so that [`create`] needs it.
 pub fn is_configuration(object: &Value) -> bool {
-    kafka::creates_no_budgets(object) || declarations::is_configuration(object)
+    neighbours::switches_kafka_budgets_off(object) || declarations::is_configuration(object)
 }
 
-/// Returns what an operator creates from `resource`: first the budgets, then the StatefulSets. `others` are the custom resources
-/// of the same namespace, because Strimzi reads several together, and the configurations of operators in all namespaces.
+/// Returns what an operator creates from `resource`: first the budgets, then the StatefulSets.
 ///
 /// # Errors
 /// A field that decides what is created has a wrong type.
-pub fn create(resource: &Value, others: &[&Value]) -> Result<Vec<Created>, FieldError> {
+pub fn create(resource: &Value, others: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let node = Node::root(resource);
     let (group, _) = split_api_version(node.text_at("apiVersion")?).unwrap_or_default();
     match model(group, node.text_at("kind")?) {

@@ -6,6 +6,7 @@ use workload::path::Segment;
 use workload::{FieldError, Node, Path};
 
 use crate::created::Created;
+use crate::neighbours::Neighbours;
 
 /// An operator, in the version whose source was read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,6 +40,9 @@ pub struct Unread {
     /// The facts that it can change.
     pub facts: Vec<Fact>,
 }
+
+/// The facts that another command of the container can change.
+pub(crate) const COMMAND: &[Fact] = &[Fact::OneCluster, Fact::Data, Fact::Rejoins, Fact::Restarts];
 
 /// The facts about the nodes and zones of the members.
 pub const PLACEMENT: &[Fact] = &[Fact::PerNode, Fact::PerZone];
@@ -97,9 +101,9 @@ fn is_set(value: &Value) -> bool {
     }
 }
 
-/// Returns what an operator creates from a custom resource. The second argument has the custom resources of the namespace.
+/// Returns what an operator creates from a custom resource.
 pub(crate) type Create =
-    Box<dyn Fn(&Node<'_>, &[&Value]) -> Result<Vec<Created>, FieldError> + Send + Sync>;
+    Box<dyn Fn(&Node<'_>, &Neighbours<'_>) -> Result<Vec<Created>, FieldError> + Send + Sync>;
 
 /// The knowledge about one kind of custom resource.
 pub struct Model {
@@ -124,7 +128,7 @@ impl Operator {
         self,
         (group, kind): (&'static str, &'static str),
         summary: Summary,
-        create: impl Fn(&Node<'_>, &[&Value]) -> Result<Vec<Created>, FieldError>
+        create: impl Fn(&Node<'_>, &Neighbours<'_>) -> Result<Vec<Created>, FieldError>
         + Send
         + Sync
         + 'static,
@@ -145,6 +149,13 @@ impl Model {
     /// Adds to [`Self::reads`].
     pub(crate) fn reading(mut self, fields: &[&'static str]) -> Self {
         self.reads.extend(fields);
+        self
+    }
+
+    /// Adds the fields of a part to [`Self::reads`]. Models are made once, and last as long as the program.
+    pub(crate) fn reading_below(mut self, part: &str, fields: &[&str]) -> Self {
+        let paths = fields.iter().map(|field| format!("{part}.{field}"));
+        self.reads.extend(paths.map(|path| &*path.leak()));
         self
     }
 
@@ -174,7 +185,7 @@ impl Model {
     pub(crate) fn run(
         &self,
         resource: &Node<'_>,
-        others: &[&Value],
+        others: &Neighbours<'_>,
     ) -> Result<Vec<Created>, FieldError> {
         let mut all = (self.create)(resource, others)?;
         for field in &self.unread {

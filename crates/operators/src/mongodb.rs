@@ -5,34 +5,26 @@
 
 use policy::{Fact, Statement};
 use serde_json::{Value, json};
-use workload::edit::{Edit, instruction};
+use workload::edit::Edit;
 use workload::{FieldError, Node, Path};
 
-use crate::advice::Advice;
 use crate::codes::{EVEN_MEMBERS, ONLY_PREFERRED, TOO_FEW_MEMBERS};
 use crate::created::{Created, Pods, count, preferred_apart};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, PLACEMENT, Summary};
+use crate::neighbours::Neighbours;
 
 /// The most members of a replica set that vote.
 pub(crate) const MOST_VOTERS: i64 = 7;
 /// The most shards that are judged.
 const MOST_SHARDS: i64 = 256;
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "the agents of the operator form the replica set",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the agent has reached its goal",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod has the name of the old one in the replica set",
-    ),
-    (Fact::Restarts, "the agents start the members again"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "the agents of the operator form the replica set",
+    readiness: "the operator's probe waits until the agent has reached its goal",
+    rejoins: "a new pod has the name of the old one in the replica set",
+    restarts: "the agents start the members again",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -44,7 +36,7 @@ pub(crate) fn models() -> Vec<Model> {
         members: "`spec.members` and `spec.arbiters`",
         budget: "**none**",
         apart: "**none**",
-        storage: "a claim",
+        storage: "a PVC",
     };
     let community = operator
         .model(
@@ -57,12 +49,8 @@ pub(crate) fn models() -> Vec<Model> {
             "spec.arbiters",
             "spec.memberConfig",
             "spec.members",
-            "spec.statefulSet.spec.serviceName",
-            "spec.statefulSet.spec.template",
-            "spec.statefulSet.spec.updateStrategy",
         ])
-        .not_reading("spec.automationConfig.processes", &[Fact::Tolerated])
-        .not_reading("spec.statefulSet.spec.replicas", &[Fact::Running]);
+        .not_reading("spec.automationConfig.processes", &[Fact::Tolerated]);
 
     let summary = Summary {
         members: "`spec.members`; for a sharded cluster, `spec.configServerCount` and `spec.mongodsPerShardCount`, for up to 256 shards",
@@ -87,15 +75,17 @@ pub(crate) fn models() -> Vec<Model> {
             "spec.shardCount",
             "spec.shardOverrides",
             "spec.shardPodSpec.podTemplate",
-            "spec.statefulSet.spec.serviceName",
-            "spec.statefulSet.spec.template",
-            "spec.statefulSet.spec.updateStrategy",
             "spec.topology",
             "spec.type",
         ])
-        .not_reading("spec.shardSpecificPodSpec", PLACEMENT)
-        .not_reading("spec.statefulSet.spec.replicas", &[Fact::Running]);
-    vec![community, enterprise]
+        .not_reading("spec.shardSpecificPodSpec", PLACEMENT);
+    let overridden = |model: Model| {
+        let fields = ["serviceName", "template", "updateStrategy"];
+        model
+            .reading_below("spec.statefulSet.spec", &fields)
+            .not_reading("spec.statefulSet.spec.replicas", &[Fact::Running])
+    };
+    vec![overridden(community), overridden(enterprise)]
 }
 
 /// The fields of `statefulSet`, by which the user overrides what the operator creates.
@@ -107,28 +97,27 @@ const OVERRIDES: &[(&str, &str)] = &[
 /// Returns what the operator creates from a `MongoDBCommunity`.
 ///
 /// The arbiters have a StatefulSet of their own. Here they are in that of the other members: they vote, and have the same labels.
-fn community(set: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn community(set: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let (name, spec) = (set.text_at("metadata.name")?, set.get("spec")?);
     let (members, arbiters) = (count(&spec, "members", 0)?, count(&spec, "arbiters", 0)?);
     let service = spec.string_at("statefulSet.spec.serviceName")?;
     let pods = |name: String, app: String| Pods {
         name,
         selector: json!({ "app": app }),
-        labels: json!({}),
         container: mongod(),
-        defaults: json!({}),
         fields: &[
             ("spec.replicas", "members"),
             ("spec.template", "statefulSet.spec.template"),
             ("spec.updateStrategy", "statefulSet.spec.updateStrategy"),
         ],
+        ..Pods::default()
     };
 
     let service = service.map_or_else(|| format!("{name}-svc"), str::to_owned);
     let mut created = pods(name.to_owned(), service).create(set, &spec)?;
     created.object["spec"]["replicas"] = (members + arbiters).into();
     created = votes(created, &spec.get("memberConfig")?, members, arbiters)?
-        .shows_all(FACTS)
+        .operated(FACTS)
         .rolls_as_stateful_set()
         .keeps_data(spec.path())
         .doubt_overrides(
@@ -195,7 +184,7 @@ impl ReplicaSet {
         };
         let created = pods
             .create(database, &spec)?
-            .shows_all(FACTS)
+            .operated(FACTS)
             .rolls_as_stateful_set();
 
         let persistent = spec.get("persistent")?;
@@ -209,7 +198,7 @@ impl ReplicaSet {
 }
 
 /// Returns what the operator creates from a `MongoDB`.
-fn create(database: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(database: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let (name, spec) = (database.text_at("metadata.name")?, database.get("spec")?);
     let topology = spec.get("topology")?;
     if topology.string()? == Some("MultiCluster") {
@@ -237,15 +226,13 @@ fn create(database: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError>
     created.copy(&spec.get("statefulSet")?, OVERRIDES)?;
 
     match kind {
-        "ReplicaSet" => Ok(vec![votes(
-            created,
-            &spec.get("memberConfig")?,
-            count(&spec, "members", 0)?,
-            0,
-        )?]),
+        "ReplicaSet" => {
+            let (options, members) = (spec.get("memberConfig")?, count(&spec, "members", 0)?);
+            Ok(vec![votes(created, &options, members, 0)?])
+        }
         "Standalone" => {
             created.object["spec"]["replicas"] = 1.into();
-            created.object["spec"]["template"]["spec"]["containers"][0]["args"] = json!([]);
+            created.pod()["containers"][0]["args"] = json!([]);
             Ok(vec![created.without_votes()])
         }
         _ => Err(FieldError::new(
@@ -266,12 +253,8 @@ fn sharded(database: &Node<'_>) -> Result<Vec<Created>, FieldError> {
         configuration: "configSrv.additionalMongodConfig",
     };
     let members = count(&spec, "configServerCount", 0)?;
-    let mut sets = vec![votes(
-        servers.create(database)?,
-        &spec.get("memberConfig")?,
-        members,
-        0,
-    )?];
+    let options = spec.get("memberConfig")?;
+    let mut sets = vec![votes(servers.create(database)?, &options, members, 0)?];
 
     for shard in 0..count(&spec, "shardCount", 0)?.min(MOST_SHARDS) {
         let shard = format!("{name}-{shard}");
@@ -284,10 +267,7 @@ fn sharded(database: &Node<'_>) -> Result<Vec<Created>, FieldError> {
         };
         let mut created = set.create(database)?;
 
-        let (mut members, mut options) = (
-            count(&spec, "mongodsPerShardCount", 0)?,
-            spec.get("memberConfig")?,
-        );
+        let (mut members, mut options) = (count(&spec, "mongodsPerShardCount", 0)?, options);
         for own in spec.items_at("shardOverrides")? {
             if own.strings_at("shardNames")?.contains(&shard.as_str()) {
                 created.copy(
@@ -316,17 +296,11 @@ pub(crate) fn doubt_storage(pods: Created, configuration: &Node<'_>) -> Created 
         .value()
         .map(Value::to_string)
         .unwrap_or_default();
-    match ["inMemory", "dbPath"]
-        .into_iter()
-        .find(|word| text.contains(word))
-    {
-        Some(word) => pods.doubt(
-            &[Fact::Data],
-            configuration.path(),
-            format!("the configuration of mongod has {word}"),
-        ),
-        None => pods,
-    }
+    let Some(word) = ["inMemory", "dbPath"].iter().find(|it| text.contains(**it)) else {
+        return pods;
+    };
+    let reason = format!("the configuration of mongod has {word}");
+    pods.doubt(&[Fact::Data], configuration.path(), reason)
 }
 
 /// Adds the advice that keeps the members of each shard apart. All shards have one template, so it must name none of them.
@@ -338,8 +312,7 @@ fn advise_shard(shard: Created, name: &str) -> Created {
         "topologyKey": "kubernetes.io/hostname",
     });
     let edit = Edit::append(Path::fields(terms), term);
-    let text = instruction(&edit);
-    shard.advise(&[ONLY_PREFERRED], edit, text)
+    shard.advise_edit(&[ONLY_PREFERRED], edit)
 }
 
 /// States who votes and who can be elected. `options` has an item for each of the first members with data.
@@ -371,11 +344,7 @@ fn votes(
             "give an odd number of members a vote in {}, and at least 3",
             options.path()
         );
-        set = set.with_advice(Advice::new(
-            &[EVEN_MEMBERS, TOO_FEW_MEMBERS],
-            options.path(),
-            text,
-        ));
+        set = set.recommend(&[EVEN_MEMBERS, TOO_FEW_MEMBERS], options.path(), text);
     }
     let voters = (voters + arbiters).min(MOST_VOTERS);
     Ok(if voters < members + arbiters {

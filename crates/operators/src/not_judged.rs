@@ -254,171 +254,53 @@ mod tests {
     use super::*;
 
     #[test]
-    #[expect(clippy::too_many_lines, reason = "a table of examples")]
+
     fn resources_that_run_pods_with_data_are_told_from_others() {
-        let systems = [
-            ("dragonflydb.io", "Dragonfly", json!({ "replicas": 3 })),
-            (
-                "starrocks.com",
-                "StarRocksCluster",
-                json!({ "starRocksFeSpec": { "replicas": 2 } }),
-            ),
-            (
-                "doris.selectdb.com",
-                "DorisCluster",
-                json!({ "feSpec": { "replicas": 2 } }),
-            ),
-            (
-                "valkey.io",
-                "ValkeyCluster",
-                json!({ "shards": 2, "replicas": 0 }),
-            ),
-            (
-                "greptime.io",
-                "GreptimeDBCluster",
-                json!({ "meta": { "replicas": 2 } }),
-            ),
-            (
-                "ydb.tech",
-                "Storage",
-                json!({ "nodes": 9, "erasure": "mirror-3-dc" }),
-            ),
-            ("example.com", "Ledger", json!({ "size": "${MEMBERS}" })),
-            (
-                "operator.victoriametrics.com",
-                "VMSingle",
-                json!({ "storage": { "resources": {} } }),
-            ),
-            (
-                "operator.victoriametrics.com",
-                "VMCluster",
-                json!({ "vmstorage": { "storage": { "volumeClaimTemplate": {} } } }),
-            ),
-            (
-                "tempo.grafana.com",
-                "TempoStack",
-                json!({ "storageSize": "10Gi", "storage": { "secret": { "name": "s3" } } }),
-            ),
-            (
-                "tempo.grafana.com",
-                "TempoMonolithic",
-                json!({ "storage": { "traces": { "backend": "pv" } } }),
-            ),
-            (
-                "monitoring.rhobs",
-                "MonitoringStack",
-                json!({ "retention": "15d" }),
-            ),
-            (
-                "observability.open-cluster-management.io",
-                "MultiClusterObservability",
-                json!({ "storageConfig": {} }),
-            ),
-            (
-                "ocs.openshift.io",
-                "StorageCluster",
-                json!({ "storageDeviceSets": [{ "dataPVCTemplate": {} }] }),
-            ),
-            (
-                "apps.kruise.io",
-                "StatefulSet",
-                json!({ "replicas": 3, "volumeClaimTemplates": [{}] }),
-            ),
-            (
-                "argoproj.io",
-                "Rollout",
-                json!({ "replicas": 3, "volumeClaimTemplates": [{}] }),
-            ),
-        ];
-        for (group, kind, spec) in systems {
-            assert!(
-                seems_stateful(group, kind, &json!({ "spec": spec })).is_some(),
-                "{kind}"
-            );
-        }
+        let systems = json!({
+            "dragonflydb.io/Dragonfly": { "replicas": 3 },
+            "starrocks.com/StarRocksCluster": { "starRocksFeSpec": { "replicas": 2 } },
+            "doris.selectdb.com/DorisCluster": { "feSpec": { "replicas": 2 } },
+            "valkey.io/ValkeyCluster": { "shards": 2, "replicas": 0 },
+            "greptime.io/GreptimeDBCluster": { "meta": { "replicas": 2 } },
+            "ydb.tech/Storage": { "nodes": 9, "erasure": "mirror-3-dc" },
+            "example.com/Ledger": { "size": "${MEMBERS}" },
+            "operator.victoriametrics.com/VMSingle": { "storage": { "resources": {} } },
+            "operator.victoriametrics.com/VMCluster": { "vmstorage": { "storage": { "volumeClaimTemplate": {} } } },
+            "tempo.grafana.com/TempoStack": { "storageSize": "10Gi", "storage": { "secret": { "name": "s3" } } },
+            "tempo.grafana.com/TempoMonolithic": { "storage": { "traces": { "backend": "pv" } } },
+            "monitoring.rhobs/MonitoringStack": { "retention": "15d" },
+            "observability.open-cluster-management.io/MultiClusterObservability": { "storageConfig": {} },
+            "ocs.openshift.io/StorageCluster": { "storageDeviceSets": [{ "dataPVCTemplate": {} }] },
+            "apps.kruise.io/StatefulSet": { "replicas": 3, "volumeClaimTemplates": [{}] },
+            "argoproj.io/Rollout": { "replicas": 3, "volumeClaimTemplates": [{}] },
+        });
         let claim = json!({ "persistentVolumeClaim": { "claimName": "a" } });
         let set = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "spec": { "volumeClaimTemplates": [] } });
-        let others = [
-            (
-                "monitoring.coreos.com",
-                "ServiceMonitor",
-                json!({ "selector": {}, "endpoints": [{ "port": "http" }] }),
-            ),
-            (
-                "cert-manager.io",
-                "Certificate",
-                json!({ "privateKey": { "size": 4096 }, "duration": "2160h" }),
-            ),
-            (
-                "traefik.io",
-                "IngressRoute",
-                json!({ "routes": [{ "services": [{ "name": "a", "port": 80 }] }] }),
-            ),
-            (
-                "kyverno.io",
-                "ClusterPolicy",
-                json!({ "rules": [{ "validate": { "pattern": { "spec": { "storage": "a" } } } }] }),
-            ),
-            (
-                "kafka.strimzi.io",
-                "KafkaTopic",
-                json!({ "replicas": 3, "partitions": 12 }),
-            ),
-            (
-                "ceph.rook.io",
-                "CephBlockPool",
-                json!({ "replicated": { "size": 3 } }),
-            ),
-            (
-                "operator.openshift.io",
-                "IngressController",
-                json!({ "replicas": 2 }),
-            ),
-            (
-                "machine.openshift.io",
-                "MachineSet",
-                json!({ "replicas": 2 }),
-            ),
-            (
-                "machineconfiguration.openshift.io",
-                "MachineConfig",
-                json!({ "config": { "ignition": {} } }),
-            ),
-            (
-                "cluster.x-k8s.io",
-                "MachineDeployment",
-                json!({ "replicas": 3 }),
-            ),
-            (
-                "dbforpostgresql.azure.com",
-                "FlexibleServer",
-                json!({ "storage": { "storageSizeGB": 32 } }),
-            ),
-            (
-                "opentelemetry.io",
-                "OpenTelemetryCollector",
-                json!({ "replicas": 2, "config": { "exporters": { "otlp": { "sending_queue": { "storage": "file" } } } } }),
-            ),
-            ("backstage.io", "Group", json!({ "members": ["a", "b"] })),
-            (
-                "volsync.backube",
-                "ReplicationSource",
-                json!({ "kopia": { "storageClassName": "a" } }),
-            ),
-            (
-                "example.com",
-                "Site",
-                json!({ "template": { "volumes": [claim] } }),
-            ),
-            ("work.example.com", "Bundle", json!({ "manifests": [set] })),
-            ("", "Service", json!({ "replicas": 2 })),
-        ];
-        for (group, kind, spec) in others {
-            assert_eq!(
-                seems_stateful(group, kind, &json!({ "spec": spec })),
-                None,
-                "{kind}"
-            );
+        let others = json!({
+            "monitoring.coreos.com/ServiceMonitor": { "selector": {}, "endpoints": [{ "port": "http" }] },
+            "cert-manager.io/Certificate": { "privateKey": { "size": 4096 }, "duration": "2160h" },
+            "traefik.io/IngressRoute": { "routes": [{ "services": [{ "name": "a", "port": 80 }] }] },
+            "kyverno.io/ClusterPolicy": { "rules": [{ "validate": { "pattern": { "spec": { "storage": "a" } } } }] },
+            "kafka.strimzi.io/KafkaTopic": { "replicas": 3, "partitions": 12 },
+            "ceph.rook.io/CephBlockPool": { "replicated": { "size": 3 } },
+            "operator.openshift.io/IngressController": { "replicas": 2 },
+            "machine.openshift.io/MachineSet": { "replicas": 2 },
+            "machineconfiguration.openshift.io/MachineConfig": { "config": { "ignition": {} } },
+            "cluster.x-k8s.io/MachineDeployment": { "replicas": 3 },
+            "dbforpostgresql.azure.com/FlexibleServer": { "storage": { "storageSizeGB": 32 } },
+            "opentelemetry.io/OpenTelemetryCollector": { "replicas": 2, "config": { "exporters": { "otlp": { "sending_queue": { "storage": "file" } } } } },
+            "backstage.io/Group": { "members": ["a", "b"] },
+            "volsync.backube/ReplicationSource": { "kopia": { "storageClassName": "a" } },
+            "example.com/Site": { "template": { "volumes": [claim] } },
+            "work.example.com/Bundle": { "manifests": [set] },
+            "/Service": { "replicas": 2 },
+        });
+        for (examples, expected) in [(systems, true), (others, false)] {
+            for (name, spec) in examples.as_object().unwrap() {
+                let (group, kind) = name.split_once('/').unwrap();
+                let found = seems_stateful(group, kind, &json!({ "spec": spec }));
+                assert_eq!(found.is_some(), expected, "{name}");
+            }
         }
     }
 }

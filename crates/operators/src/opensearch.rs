@@ -11,27 +11,17 @@ use workload::{FieldError, Node};
 use crate::advice::Advice;
 use crate::codes::{MAY_LOSE_QUORUM, MISSING_BUDGET, UNCOVERED_MEMBERS};
 use crate::created::{Created, LIMITS, Pods, SPREAD, budget, count, preferred_apart};
-use crate::model::{Model, Operator, Summary};
-use crate::pod::START;
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR};
+use crate::facts::Operated;
+use crate::model::{COMMAND, Model, Operator, Summary};
+use crate::neighbours::Neighbours;
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "the operator gives each node the address of the cluster managers",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the node answers",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod finds the cluster managers, and joins again",
-    ),
-    (
-        Fact::Restarts,
-        "the operator starts the nodes in parallel after a full stop",
-    ),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "the operator gives each node the address of the cluster managers",
+    readiness: "the operator's probe waits until the node answers",
+    rejoins: "a new pod finds the cluster managers, and joins again",
+    restarts: "the operator starts the nodes in parallel after a full stop",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -43,7 +33,7 @@ pub(crate) fn models() -> Vec<Model> {
         members: "`spec.nodePools[].replicas`",
         budget: "only with `spec.nodePools[].pdb`",
         apart: "preferred; **none** before version 3",
-        storage: "a claim",
+        storage: "a PVC",
     };
     let model = |group| {
         operator
@@ -61,7 +51,7 @@ pub(crate) fn models() -> Vec<Model> {
                 "spec.nodePools[].roles",
                 "spec.nodePools[].topologySpreadConstraints",
             ])
-            .not_reading("spec.general.command", START)
+            .not_reading("spec.general.command", COMMAND)
             .not_reading(
                 "spec.nodePools[].probes.readiness.command",
                 &[Fact::Readiness],
@@ -71,7 +61,7 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns what the operator creates from an `OpenSearchCluster`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let name = cluster.text_at("metadata.name")?;
     let pools = cluster.items_at("spec.nodePools")?;
     let mut masters = Vec::new();
@@ -124,7 +114,7 @@ fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> 
         pods.advice.extend(one_budget.clone());
         if own.boolean_at("enable")? == Some(true) {
             let name = format!("{name}-{}-pdb", pool.text_at("component")?);
-            let mut budget = budget(cluster, &name, &selector, &json!({}), (&own, LIMITS))?;
+            let mut budget = budget(cluster, &name, &selector, &json!({}))?.set_in(&own, LIMITS)?;
             budget.advice.extend(one_budget);
             created.push(budget);
         } else {
@@ -186,18 +176,18 @@ fn node_pool(cluster: &Node<'_>, pool: &Node<'_>) -> Result<Created, FieldError>
         },
         fields: &[
             ("spec.replicas", "replicas"),
-            ("spec.template.metadata.labels", "labels"),
-            ("spec.template.spec.affinity", "affinity"),
-            ("spec.template.spec.nodeSelector", "nodeSelector"),
+            (LABELS, "labels"),
+            (AFFINITY, "affinity"),
+            (NODE_SELECTOR, "nodeSelector"),
             (SPREAD, "topologySpreadConstraints"),
         ],
     };
     let mut pods = pods
         .create(cluster, pool)?
-        .shows_all(FACTS)
+        .operated(FACTS)
         .updates_in_turn("the operator restarts one node at a time");
     if is_master {
-        pods.label(ROLE, manager_role(cluster)?);
+        pods.add_labels(json!({ ROLE: manager_role(cluster)? }));
     }
 
     let options = pool.get("jvm")?;

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 use workload::edit::Edit;
 use workload::{FieldError, Node};
 
-use crate::advice::Advice;
 use crate::codes::{NO_ANTI_AFFINITY, ZONE_MAJORITY};
 use crate::created::{Created, HOST, LIMITS, Pods, SPREAD, ZONE, budget, count, required_apart};
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR};
 
 /// The topology keys of zones and regions.
 pub(crate) const KEYS: [&str; 2] = [ZONE, "topology.kubernetes.io/region"];
@@ -14,6 +14,23 @@ pub(crate) const KEYS: [&str; 2] = [ZONE, "topology.kubernetes.io/region"];
 pub(crate) const OLD_KEYS: [&str; 2] = [
     "failure-domain.beta.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/region",
+];
+
+/// The fields that the models read for each [`Component`].
+pub(crate) const COMPONENT: &[&str] = &[
+    "affinity",
+    "labels",
+    "nodeSelector",
+    "podDisruptionBudget",
+    "size",
+    "topologySpreadConstraints",
+];
+/// The fields that they read for a whole cluster.
+pub(crate) const CLUSTER: &[&str] = &[
+    "spec.allowUnsafeConfigurations",
+    "spec.crVersion",
+    "spec.unsafeFlags",
+    "spec.updateStrategy",
 ];
 
 /// Returns whether `spec.crVersion` is below 1.`minor`. Without it, the version is that of the operator.
@@ -70,9 +87,9 @@ impl Component<'_> {
             defaults,
             fields: &[
                 ("spec.replicas", "size"),
-                ("spec.template.metadata.labels", "labels"),
-                ("spec.template.spec.affinity", "affinity.advanced"),
-                ("spec.template.spec.nodeSelector", "nodeSelector"),
+                (LABELS, "labels"),
+                (AFFINITY, "affinity.advanced"),
+                (NODE_SELECTOR, "nodeSelector"),
                 (SPREAD, "topologySpreadConstraints"),
             ],
         };
@@ -100,7 +117,7 @@ impl Component<'_> {
                 "if the cluster has a zone for each member, set {} to {zone}",
                 key.path()
             );
-            pods = pods.with_advice(Advice::new(&[ZONE_MAJORITY], key.path(), text));
+            pods = pods.recommend(&[ZONE_MAJORITY], key.path(), text);
         }
         if key.is_present() && !is_advanced {
             let text = format!(
@@ -116,16 +133,8 @@ impl Component<'_> {
         } else {
             json!({})
         };
-        Ok([
-            budget(
-                cluster,
-                &self.budget_name,
-                &self.labels,
-                &limit,
-                (&own, LIMITS),
-            )?,
-            pods,
-        ])
+        let budget = budget(cluster, &self.budget_name, &self.labels, &limit)?;
+        Ok([budget.set_in(&own, LIMITS)?, pods])
     }
 
     /// Does the same as [`Self::create`] for pods that only pass requests on.

@@ -2,32 +2,28 @@
 
 use policy::quorum::tolerance;
 use policy::{Disruption, Fact, Statement};
-use serde_json::{Value, json};
+use serde_json::json;
 use workload::edit::{Edit, instruction};
 use workload::{FieldError, Node};
 
 use crate::advice::Advice;
 use crate::codes::{HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM};
 use crate::created::{Created, ENSEMBLE, QUORUM, count};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, PLACEMENT, Summary};
 use crate::mongodb::{MOST_VOTERS, doubt_storage};
-use crate::percona::{Component, KEYS, OLD_KEYS, data, is_before, is_unsafe};
+use crate::neighbours::Neighbours;
+use crate::percona::{CLUSTER, COMPONENT, Component, KEYS, OLD_KEYS, data, is_before, is_unsafe};
 
 /// The findings that budgets allow too many evictions.
 const TOO_MANY_EVICTIONS: &[&str] = &[MAY_LOSE_QUORUM, HOLDS_NOTHING_BACK];
 
-const FACTS: &[(Fact, &str)] = &[
-    (Fact::OneCluster, "the operator forms the replica set"),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the member answers",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod has the name of the old one in the replica set",
-    ),
-    (Fact::Restarts, "a member becomes ready without the others"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "the operator forms the replica set",
+    readiness: "the operator's probe waits until the member answers",
+    rejoins: "a new pod has the name of the old one in the replica set",
+    restarts: "a member becomes ready without the others",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -47,82 +43,32 @@ pub(crate) fn models() -> Vec<Model> {
             summary,
             create,
         )
-        .reading(&[
-            "spec.allowUnsafeConfigurations",
-            "spec.crVersion",
-            "spec.sharding.enabled",
-            "spec.unsafeFlags",
-            "spec.updateStrategy",
-        ])
-        .reading(&[
-            "spec.replsets[].affinity",
-            "spec.replsets[].labels",
-            "spec.replsets[].nodeSelector",
-            "spec.replsets[].podDisruptionBudget",
-            "spec.replsets[].size",
-            "spec.replsets[].topologySpreadConstraints",
-            "spec.replsets[].arbiter",
-            "spec.replsets[].configuration",
-            "spec.replsets[].externalNodes",
-            "spec.replsets[].hidden",
-            "spec.replsets[].nonvoting",
-            "spec.replsets[].storage.engine",
-            "spec.replsets[].volumeSpec",
-        ])
-        .reading(&[
-            "spec.sharding.configsvrReplSet.affinity",
-            "spec.sharding.configsvrReplSet.labels",
-            "spec.sharding.configsvrReplSet.nodeSelector",
-            "spec.sharding.configsvrReplSet.podDisruptionBudget",
-            "spec.sharding.configsvrReplSet.size",
-            "spec.sharding.configsvrReplSet.topologySpreadConstraints",
-            "spec.sharding.configsvrReplSet.arbiter",
-            "spec.sharding.configsvrReplSet.configuration",
-            "spec.sharding.configsvrReplSet.externalNodes",
-            "spec.sharding.configsvrReplSet.hidden",
-            "spec.sharding.configsvrReplSet.nonvoting",
-            "spec.sharding.configsvrReplSet.storage.engine",
-            "spec.sharding.configsvrReplSet.volumeSpec",
-        ])
-        .reading(&[
-            "spec.sharding.mongos.affinity",
-            "spec.sharding.mongos.labels",
-            "spec.sharding.mongos.nodeSelector",
-            "spec.sharding.mongos.podDisruptionBudget",
-            "spec.sharding.mongos.size",
-            "spec.sharding.mongos.topologySpreadConstraints",
-        ])
+        .reading(CLUSTER)
+        .reading(&["spec.sharding.enabled"])
+        .reading_below("spec.sharding.mongos", COMPONENT)
         .not_reading("spec.pause", &[Fact::Running])
-        .not_reading("spec.replsets[].hookScript", &[Fact::Data, Fact::Rejoins])
-        .not_reading("spec.replsets[].readinessProbe.exec", &[Fact::Readiness])
-        .not_reading("spec.replsets[].replsetOverrides", &[Fact::Tolerated])
         .not_reading("spec.schedulerName", PLACEMENT)
-        .not_reading(
-            "spec.sharding.configsvrReplSet.hookScript",
-            &[Fact::Data, Fact::Rejoins],
-        )
-        .not_reading(
-            "spec.sharding.configsvrReplSet.readinessProbe.exec",
-            &[Fact::Readiness],
-        )
-        .not_reading(
-            "spec.sharding.configsvrReplSet.replsetOverrides",
-            &[Fact::Tolerated],
-        )
         .not_reading("spec.unmanaged", &[Fact::OneCluster, Fact::Tolerated]);
-    vec![model]
+    let with_set = |model: Model, set: &str| {
+        let field = |name: &str| &*format!("{set}.{name}").leak();
+        model
+            .reading_below(set, COMPONENT)
+            .reading_below(set, &["arbiter", "externalNodes", "hidden", "nonvoting"])
+            .reading_below(set, &["configuration", "storage.engine", "volumeSpec"])
+            .not_reading(field("hookScript"), &[Fact::Data, Fact::Rejoins])
+            .not_reading(field("readinessProbe.exec"), &[Fact::Readiness])
+            .not_reading(field("replsetOverrides"), &[Fact::Tolerated])
+    };
+    let sets = ["spec.replsets[]", "spec.sharding.configsvrReplSet"];
+    vec![sets.into_iter().fold(model, with_set)]
 }
 
 /// Returns what the operator creates from a `PerconaServerMongoDB`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let mut created = Vec::new();
     for set in cluster.items_at("spec.replsets")? {
-        created.extend(replica_set(
-            cluster,
-            &set,
-            set.string_at("name")?.unwrap_or("rs0"),
-            "mongod",
-        )?);
+        let name = set.string_at("name")?.unwrap_or("rs0");
+        created.extend(replica_set(cluster, &set, name, "mongod")?);
     }
     if cluster.boolean_at("spec.sharding.enabled")? != Some(true) {
         return Ok(created);
@@ -332,8 +278,7 @@ fn replica_set(
                 part.path().field("podDisruptionBudget"),
                 json!({ "maxUnavailable": 1 }),
             );
-            let text = instruction(&edit);
-            budget = budget.advise(TOO_MANY_EVICTIONS, edit, text);
+            budget = budget.advise_edit(TOO_MANY_EVICTIONS, edit);
         }
         created.extend([
             doubt_other_sites(budget, set)?,
@@ -357,7 +302,7 @@ fn behaviour(
         }
         _ => pods.rolls_as_stateful_set(),
     };
-    let pods = pods.shows_all(FACTS);
+    let pods = pods.operated(FACTS);
     if is_arbiter {
         return Ok(pods.shows(Fact::Data, "an arbiter keeps no data"));
     }

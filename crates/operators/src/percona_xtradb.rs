@@ -1,28 +1,18 @@
 //! The operator of Percona for Galera: `pkg/apis/pxc/v1/pxc_types.go` and `pkg/pxc/statefulset.go`.
 
 use policy::{Disruption, Fact, Statement};
-use serde_json::{Value, json};
+use serde_json::json;
 use workload::edit::Edit;
 use workload::{FieldError, Node, Path};
 
 use crate::created::{Created, count};
 use crate::model::{Model, Operator, PLACEMENT, Summary};
-use crate::percona::{Component, KEYS, OLD_KEYS, data, is_before, is_unsafe};
+use crate::neighbours::Neighbours;
+use crate::percona::{CLUSTER, COMPONENT, Component, KEYS, OLD_KEYS, data, is_before, is_unsafe};
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "each member finds the others through their Service",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the member is in the primary component",
-    ),
-    (
-        Fact::Rejoins,
-        "a new pod gets what it lacks from the other members",
-    ),
-];
+const ONE_CLUSTER: &str = "each member finds the others through their Service";
+const READINESS: &str = "the operator's probe waits until the member is in the primary component";
+const REJOINS: &str = "a new pod gets what it lacks from the other members";
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -38,41 +28,12 @@ pub(crate) fn models() -> Vec<Model> {
     };
     let model = operator
         .model(("pxc.percona.com", "PerconaXtraDBCluster"), summary, create)
-        .reading(&[
-            "spec.allowUnsafeConfigurations",
-            "spec.crVersion",
-            "spec.unsafeFlags",
-            "spec.updateStrategy",
-        ])
-        .reading(&[
-            "spec.pxc.affinity",
-            "spec.pxc.labels",
-            "spec.pxc.nodeSelector",
-            "spec.pxc.podDisruptionBudget",
-            "spec.pxc.size",
-            "spec.pxc.topologySpreadConstraints",
-            "spec.pxc.autoRecovery",
-            "spec.pxc.configuration",
-            "spec.pxc.volumeSpec",
-        ])
-        .reading(&[
-            "spec.haproxy.affinity",
-            "spec.haproxy.labels",
-            "spec.haproxy.nodeSelector",
-            "spec.haproxy.podDisruptionBudget",
-            "spec.haproxy.size",
-            "spec.haproxy.topologySpreadConstraints",
-            "spec.haproxy.enabled",
-        ])
-        .reading(&[
-            "spec.proxysql.affinity",
-            "spec.proxysql.labels",
-            "spec.proxysql.nodeSelector",
-            "spec.proxysql.podDisruptionBudget",
-            "spec.proxysql.size",
-            "spec.proxysql.topologySpreadConstraints",
-            "spec.proxysql.enabled",
-        ])
+        .reading(CLUSTER)
+        .reading_below("spec.pxc", COMPONENT)
+        .reading_below("spec.pxc", &["autoRecovery", "configuration", "volumeSpec"])
+        .reading_below("spec.haproxy", COMPONENT)
+        .reading_below("spec.proxysql", COMPONENT)
+        .reading(&["spec.haproxy.enabled", "spec.proxysql.enabled"])
         .not_reading("spec.pause", &[Fact::Running])
         .not_reading("spec.pxc.hookScript", &[Fact::Data, Fact::Rejoins])
         .not_reading("spec.pxc.schedulerName", PLACEMENT);
@@ -80,7 +41,7 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns what the operator creates from a `PerconaXtraDBCluster`.
-fn create(cluster: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn create(cluster: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let ([budget, mut members], mut proxies) = (members(cluster)?, Vec::new());
     for name in ["haproxy", "proxysql"] {
         let part = cluster.get("spec")?.get(name)?;
@@ -127,7 +88,11 @@ fn members(cluster: &Node<'_>) -> Result<[Created; 2], FieldError> {
     pods.checks_count = !is_unsafe;
     let reason = format!("the operator accepts only 3 or 5 members, and the size is {written}");
     pods = refuse_size(pods, cluster, &part, size, &reason)?;
-    pods = data(pods, &part)?.shows_all(FACTS).rolls_as_stateful_set();
+    pods = data(pods, &part)?
+        .shows(Fact::OneCluster, ONE_CLUSTER)
+        .shows(Fact::Readiness, READINESS)
+        .shows(Fact::Rejoins, REJOINS)
+        .rolls_as_stateful_set();
 
     let configuration = part.get("configuration")?;
     let text = configuration.string()?.unwrap_or_default();
@@ -145,14 +110,8 @@ fn members(cluster: &Node<'_>) -> Result<[Created; 2], FieldError> {
     let recovery = part.get("autoRecovery")?;
     pods = if recovery.boolean()? == Some(false) {
         let reason = "autoRecovery is off, so after a crash of all members you must choose the one that starts";
-        pods.state(
-            Statement::at_risk(
-                Fact::Restarts,
-                reason,
-                format!("remove {}", recovery.path()),
-            )
-            .at(recovery.path()),
-        )
+        let fix = format!("remove {}", recovery.path());
+        pods.state(Statement::at_risk(Fact::Restarts, reason, fix).at(recovery.path()))
     } else {
         pods.shows(
             Fact::Restarts,

@@ -2,15 +2,13 @@
 
 use policy::{Fact, Statement};
 use serde_json::{Value, json};
-use workload::{FieldError, Node};
+use workload::{FieldError, Node, Path};
 
 use crate::advice::Advice;
 use crate::codes::HEAP_WITHOUT_ROOM;
-use crate::created::{Created, ZONE, merge};
+use crate::created::{Created, ZONE, list};
 use crate::facts::Doubt;
-
-/// The facts that the command of a container can change.
-pub(crate) const START: &[Fact] = &[Fact::OneCluster, Fact::Data, Fact::Rejoins, Fact::Restarts];
+use crate::model::COMMAND;
 
 /// Returns the item of a list that has this name.
 pub(crate) fn named<'a>(list: &Node<'a>, name: &str) -> Result<Option<Node<'a>>, FieldError> {
@@ -52,8 +50,8 @@ impl Created {
             return Ok(self);
         };
         let overrides: [(_, &[Fact]); 5] = [
-            ("command", START),
-            ("args", START),
+            ("command", COMMAND),
+            ("args", COMMAND),
             ("readinessProbe.exec", &[Fact::Readiness]),
             ("readinessProbe.httpGet", &[Fact::Readiness]),
             ("readinessProbe.tcpSocket", &[Fact::Readiness]),
@@ -75,37 +73,19 @@ impl Created {
         part: &Node<'_>,
     ) -> Result<Self, FieldError> {
         let variable = json!({ "name": "JAVA_OPTS", "value": options });
-        list(&mut self.object["spec"]["template"]["spec"]["containers"][0]["env"]).push(variable);
-        self.copy_to_container(part, &[("resources", "resources")])?;
+        let (container, resources) = (&mut self.pod()["containers"][0], part.get("resources")?);
+        list(&mut container["env"]).push(variable);
+        if let Some(value) = resources.value() {
+            container["resources"] = value.clone();
+        }
+        let container = Path::fields("spec.template.spec.containers").index(0);
+        self.trace(container.field("resources"), resources.path());
 
         let text = format!(
             "lower the heap in {} to half of the memory limit, or raise the limit",
             field.path()
         );
         Ok(self.with_advice(Advice::new(&[HEAP_WITHOUT_ROOM], field.path(), text)))
-    }
-
-    /// Adds a required anti-affinity term of the operator after those of the user, whose positions stay the same.
-    pub(crate) fn require_apart(&mut self, labels: &Value, topology_key: &str) {
-        let terms = [
-            "spec",
-            "template",
-            "spec",
-            "affinity",
-            "podAntiAffinity",
-            "requiredDuringSchedulingIgnoredDuringExecution",
-        ];
-        // The policies report a field of another type.
-        let terms = terms
-            .into_iter()
-            .try_fold(&mut self.object, |value, field| {
-                (value.is_null() || value.is_object()).then(|| &mut value[field])
-            });
-        if let Some(terms) = terms.filter(|terms| terms.is_null() || terms.is_array()) {
-            list(terms).push(
-                json!({ "labelSelector": { "matchLabels": labels }, "topologyKey": topology_key }),
-            );
-        }
     }
 
     /// Returns the topology spread constraints that are objects, for an operator that completes them.
@@ -145,24 +125,5 @@ impl Created {
             .as_str()
             .or_else(by_affinity)
             .filter(|_| is_obeyed)
-    }
-
-    /// Gives the pods a label.
-    pub(crate) fn label(&mut self, key: &str, value: &str) {
-        merge(
-            &mut self.object,
-            json!({ "spec": { "template": { "metadata": { "labels": { key: value } } } } }),
-        );
-    }
-}
-
-/// Returns the list in `value`, and creates it if it is missing.
-pub(crate) fn list(value: &mut Value) -> &mut Vec<Value> {
-    match value {
-        Value::Array(items) => items,
-        other => {
-            *other = Value::Array(Vec::new());
-            list(other)
-        }
     }
 }

@@ -3,28 +3,25 @@
 //!
 //! It creates no budget, and keeps the pods apart only if the user says so. Without `storage`, the data is in an `emptyDir`.
 
-use policy::{Fact, Statement};
+use policy::Fact;
 use serde_json::{Value, json};
 use workload::{FieldError, Node};
 
 use crate::created::{Created, Pods, SPREAD, count, merge};
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR, SCHEDULER};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, Summary};
+use crate::neighbours::Neighbours;
 
 /// The label that the StatefulSets of a `Prometheus` differ in.
 const SHARD: &str = "operator.prometheus.io/shard";
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "all replicas have the same configuration, and none needs another",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the replica has read its data",
-    ),
-    (Fact::Rejoins, "each replica starts by itself"),
-    (Fact::Restarts, "each replica starts by itself"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "all replicas have the same configuration, and none needs another",
+    readiness: "the operator's probe waits until the replica has read its data",
+    rejoins: "each replica starts by itself",
+    restarts: "each replica starts by itself",
+};
 
 pub(crate) fn models() -> Vec<Model> {
     let operator = Operator {
@@ -67,11 +64,11 @@ pub(crate) fn models() -> Vec<Model> {
 }
 
 /// Returns what the operator creates from a `Prometheus`. One StatefulSet stands for those of all shards.
-fn prometheus(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn prometheus(resource: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let name = resource.text_at("metadata.name")?;
     let labels = json!({ "prometheus": name, "operator.prometheus.io/name": name });
     let mut pods = create(resource, "prometheus", "prometheus", &labels)?;
-    pods.label(SHARD, "0");
+    pods.add_labels(json!({ SHARD: "0" }));
 
     // The operator adds its labels to the selectors of these constraints.
     let selector = pods.object["spec"]["selector"].clone();
@@ -95,14 +92,18 @@ fn prometheus(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldEr
             "each of the {shards} shards has its own targets, and runs in {replicas} of the pods"
         );
         let fix = format!("set spec.replicas to {}", replicas + 1);
-        let statement = Statement::number(Fact::Tolerated, replicas - 1, reason).improved_by(fix);
-        pods = pods.state(statement.at(resource.dig("spec.shards")?.path()));
+        pods = pods.tolerates(
+            replicas - 1,
+            reason,
+            fix,
+            resource.dig("spec.shards")?.path(),
+        );
     }
     Ok(vec![pods])
 }
 
 /// Returns what the operator creates from an `Alertmanager`.
-fn alertmanager(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn alertmanager(resource: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let labels = json!({ "alertmanager": resource.text_at("metadata.name")? });
     Ok(vec![create(
         resource,
@@ -113,7 +114,7 @@ fn alertmanager(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, Field
 }
 
 /// Returns what the operator creates from a `ThanosRuler`.
-fn thanos_ruler(resource: &Node<'_>, _: &[&Value]) -> Result<Vec<Created>, FieldError> {
+fn thanos_ruler(resource: &Node<'_>, _: &Neighbours<'_>) -> Result<Vec<Created>, FieldError> {
     let labels = json!({ "thanos-ruler": resource.text_at("metadata.name")? });
     Ok(vec![create(resource, "thanos-ruler", "thanos", &labels)?])
 }
@@ -134,18 +135,17 @@ fn create(
     let pods = Pods {
         name: format!("{program}-{name}"),
         selector,
-        labels: json!({}),
         container: json!({ "name": program, "image": image }),
-        defaults: json!({}),
         fields: &[
             ("spec.replicas", "spec.replicas"),
-            ("spec.template.metadata.labels", "spec.podMetadata.labels"),
-            ("spec.template.spec.affinity", "spec.affinity"),
-            ("spec.template.spec.nodeSelector", "spec.nodeSelector"),
-            ("spec.template.spec.schedulerName", "spec.schedulerName"),
+            (LABELS, "spec.podMetadata.labels"),
+            (AFFINITY, "spec.affinity"),
+            (NODE_SELECTOR, "spec.nodeSelector"),
+            (SCHEDULER, "spec.schedulerName"),
             (SPREAD, "spec.topologySpreadConstraints"),
             ("spec.updateStrategy", "spec.updateStrategy"),
         ],
+        ..Pods::default()
     };
     let (replicas, storage) = (
         count(resource, "spec.replicas", 1)?,
@@ -153,7 +153,7 @@ fn create(
     );
     let pods = pods
         .create(resource, resource)?
-        .shows_all(FACTS)
+        .operated(FACTS)
         .rolls_as_stateful_set()
         .takes_over(replicas, "the other replicas do the same work")
         .doubt_overrides(&resource.dig("spec.containers")?, program)?;

@@ -1,6 +1,5 @@
 //! Steps that many operators take: they label pods, keep them apart, and let them join.
 
-use policy::Fact;
 use serde_json::{Value, json};
 use workload::Path;
 
@@ -17,7 +16,13 @@ impl Created {
 
     /// Adds a term that requires different domains of `topology_key` for the members.
     pub(crate) fn keep_members_apart(&mut self, topology_key: &str) {
-        let term = self.term(topology_key);
+        self.require_apart(&self.peers.clone(), topology_key);
+    }
+
+    /// Does the same for the pods with these labels. The terms of the user keep their positions.
+    pub(crate) fn require_apart(&mut self, labels: &Value, topology_key: &str) {
+        let term =
+            json!({ "labelSelector": { "matchLabels": labels }, "topologyKey": topology_key });
         self.add_term("requiredDuringSchedulingIgnoredDuringExecution", term);
     }
 
@@ -34,7 +39,7 @@ impl Created {
 
     /// Appends `term` to a list of the anti-affinity. A field of the user with a wrong type stays, so that a policy reports it.
     fn add_term(&mut self, list: &str, term: Value) {
-        let mut field = &mut self.object["spec"]["template"]["spec"];
+        let mut field = self.pod();
         for name in ["affinity", "podAntiAffinity", list] {
             if !(field.is_object() || field.is_null()) {
                 return;
@@ -71,17 +76,5 @@ impl Created {
             advice.may_be_right = true;
         }
         set
-    }
-
-    /// States that the operator takes care of these facts.
-    pub(crate) fn operated(self, facts: &[Fact]) -> Self {
-        let reasons = [
-            (Fact::OneCluster, "the operator joins the members"),
-            (Fact::Readiness, "the operator checks that a member is back"),
-            (Fact::Rejoins, "the operator lets a new pod join again"),
-            (Fact::Restarts, "the operator starts the members again"),
-        ];
-        let shown = reasons.into_iter().filter(|(fact, _)| facts.contains(fact));
-        shown.fold(self, |set, (fact, reason)| set.shows(fact, reason))
     }
 }

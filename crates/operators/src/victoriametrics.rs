@@ -8,21 +8,17 @@ use workload::int_or_percent::{IntOrPercent, Rounding};
 use workload::{FieldError, Node};
 
 use crate::created::{Created, LIMITS, Pods, SPREAD, budget, count};
+use crate::declared::{AFFINITY, LABELS, NODE_SELECTOR, SCHEDULER};
+use crate::facts::Operated;
 use crate::model::{Model, Operator, Summary};
 use crate::pod::named;
 
-const FACTS: &[(Fact, &str)] = &[
-    (
-        Fact::OneCluster,
-        "the operator gives the addresses of all pods to their clients",
-    ),
-    (
-        Fact::Readiness,
-        "the operator's probe waits until the server answers",
-    ),
-    (Fact::Rejoins, "each pod starts by itself"),
-    (Fact::Restarts, "each pod starts by itself"),
-];
+const FACTS: &Operated = &Operated {
+    one_cluster: "the operator gives the addresses of all pods to their clients",
+    readiness: "the operator's probe waits until the server answers",
+    rejoins: "each pod starts by itself",
+    restarts: "each pod starts by itself",
+};
 
 /// The pods of a kind that keep its data.
 #[derive(Clone, Copy)]
@@ -33,52 +29,17 @@ struct Kind {
     image: &'static str,
 }
 
-/// The fields that the model reads in `spec.vlstorage`.
-const LOGS: &[&str] = &[
-    "spec.vlstorage.affinity",
-    "spec.vlstorage.claimTemplates",
-    "spec.vlstorage.containers",
-    "spec.vlstorage.nodeSelector",
-    "spec.vlstorage.podDisruptionBudget",
-    "spec.vlstorage.podMetadata.labels",
-    "spec.vlstorage.replicaCount",
-    "spec.vlstorage.rollingUpdateStrategyBehavior",
-    "spec.vlstorage.schedulerName",
-    "spec.vlstorage.storage",
-    "spec.vlstorage.topologySpreadConstraints",
-    "spec.vlstorage.volumes",
-];
-
-/// The fields that the model reads in `spec.vmstorage`.
-const METRICS: &[&str] = &[
-    "spec.vmstorage.affinity",
-    "spec.vmstorage.claimTemplates",
-    "spec.vmstorage.containers",
-    "spec.vmstorage.nodeSelector",
-    "spec.vmstorage.podDisruptionBudget",
-    "spec.vmstorage.podMetadata.labels",
-    "spec.vmstorage.replicaCount",
-    "spec.vmstorage.rollingUpdateStrategyBehavior",
-    "spec.vmstorage.schedulerName",
-    "spec.vmstorage.storage",
-    "spec.vmstorage.topologySpreadConstraints",
-    "spec.vmstorage.volumes",
-];
-
-/// The fields that the model reads in `spec.storage`.
-const TRACES: &[&str] = &[
-    "spec.storage.affinity",
-    "spec.storage.claimTemplates",
-    "spec.storage.containers",
-    "spec.storage.nodeSelector",
-    "spec.storage.podDisruptionBudget",
-    "spec.storage.podMetadata.labels",
-    "spec.storage.replicaCount",
-    "spec.storage.rollingUpdateStrategyBehavior",
-    "spec.storage.schedulerName",
-    "spec.storage.storage",
-    "spec.storage.topologySpreadConstraints",
-    "spec.storage.volumes",
+/// The fields that the model reads in the part of each [`Kind`].
+const PODS: &[&str] = &[
+    "affinity",
+    "containers",
+    "nodeSelector",
+    "podMetadata.labels",
+    "replicaCount",
+    "schedulerName",
+    "storage",
+    "topologySpreadConstraints",
+    "volumes",
 ];
 
 pub(crate) fn models() -> Vec<Model> {
@@ -110,20 +71,17 @@ pub(crate) fn models() -> Vec<Model> {
         );
         model
             .reading(&["spec.useLegacyNaming"])
+            .reading_below(part, PODS)
             .not_reading("spec.paused", &[Fact::Updated])
     };
-    let single = |name, program, image| {
-        model(name, "spec", program, image).reading(&[
-            "spec.affinity",
-            "spec.containers",
-            "spec.nodeSelector",
-            "spec.podMetadata.labels",
-            "spec.replicaCount",
-            "spec.schedulerName",
-            "spec.storage",
-            "spec.topologySpreadConstraints",
-            "spec.volumes",
-        ])
+    let single = |name, program, image| model(name, "spec", program, image);
+    let cluster = |name, part: &'static str, program, image| {
+        let field = |name: &str| &*format!("{part}.{name}").leak();
+        model(name, part, program, image)
+            .reading_below(part, &["claimTemplates", "podDisruptionBudget"])
+            .reading_below(part, &["rollingUpdateStrategyBehavior"])
+            .not_reading(field("hpa"), &[Fact::Running])
+            .not_reading(field("maintenanceInsertNodeIDs"), &[Fact::Tolerated])
     };
 
     vec![
@@ -132,24 +90,9 @@ pub(crate) fn models() -> Vec<Model> {
             .reading(&["spec.claimTemplates", "spec.podDisruptionBudget"]),
         single("VMSingle", "vmsingle", "victoria-metrics"),
         single("VTSingle", "vtsingle", "victoria-traces"),
-        model("VLCluster", "spec.vlstorage", "vlstorage", "victoria-logs")
-            .reading(LOGS)
-            .not_reading("spec.vlstorage.hpa", &[Fact::Running])
-            .not_reading(
-                "spec.vlstorage.maintenanceInsertNodeIDs",
-                &[Fact::Tolerated],
-            ),
-        model("VMCluster", "spec.vmstorage", "vmstorage", "vmstorage")
-            .reading(METRICS)
-            .not_reading("spec.vmstorage.hpa", &[Fact::Running])
-            .not_reading(
-                "spec.vmstorage.maintenanceInsertNodeIDs",
-                &[Fact::Tolerated],
-            ),
-        model("VTCluster", "spec.storage", "vtstorage", "victoria-traces")
-            .reading(TRACES)
-            .not_reading("spec.storage.hpa", &[Fact::Running])
-            .not_reading("spec.storage.maintenanceInsertNodeIDs", &[Fact::Tolerated]),
+        cluster("VLCluster", "spec.vlstorage", "vlstorage", "victoria-logs"),
+        cluster("VMCluster", "spec.vmstorage", "vmstorage", "vmstorage"),
+        cluster("VTCluster", "spec.storage", "vtstorage", "victoria-traces"),
     ]
 }
 
@@ -180,22 +123,21 @@ impl Kind {
         let pods = Pods {
             name: full_name.clone(),
             selector: selector.clone(),
-            labels: json!({}),
             container: json!({ "name": program, "image": image }),
-            defaults: json!({}),
             fields: &[
                 ("spec.replicas", "replicaCount"),
-                ("spec.template.metadata.labels", "podMetadata.labels"),
-                ("spec.template.spec.affinity", "affinity"),
-                ("spec.template.spec.nodeSelector", "nodeSelector"),
-                ("spec.template.spec.schedulerName", "schedulerName"),
+                (LABELS, "podMetadata.labels"),
+                (AFFINITY, "affinity"),
+                (NODE_SELECTOR, "nodeSelector"),
+                (SCHEDULER, "schedulerName"),
                 (SPREAD, "topologySpreadConstraints"),
             ],
+            ..Pods::default()
         };
         let replicas = count(&part, "replicaCount", 1)?;
         let mut pods = pods
             .create(resource, &part)?
-            .shows_all(FACTS)
+            .operated(FACTS)
             .doubt_overrides(&part.get("containers")?, program)?;
         if !self.is_single() {
             pods = pods.takes_over(replicas, "the other pods take the writes");
@@ -207,7 +149,7 @@ impl Kind {
             return Ok(vec![pods]);
         }
         let selector = own.value_at("selectorLabels").unwrap_or(&selector);
-        let budget = budget(resource, &full_name, selector, &json!({}), (&own, LIMITS))?;
+        let budget = budget(resource, &full_name, selector, &json!({}))?.set_in(&own, LIMITS)?;
         Ok(vec![budget.unless_alone(&own, replicas), pods])
     }
 
@@ -235,18 +177,14 @@ impl Kind {
             "spec" => format!("{full_name}-db"),
             _ => format!("{}-db", self.program),
         };
-        Ok(
-            match (
-                named(&part.get("claimTemplates")?, &name)?,
-                named(&part.get("volumes")?, &name)?,
-            ) {
-                (Some(claim), _) => pods.keeps_data(claim.path()),
-                (None, Some(volume)) => {
-                    pods.data_in(&volume, &format!("remove this volume, and {fix}"), replicas)
-                }
-                (None, None) => pods.lose_data(storage.path(), fix),
-            },
-        )
+        let claim = named(&part.get("claimTemplates")?, &name)?;
+        Ok(match (claim, named(&part.get("volumes")?, &name)?) {
+            (Some(claim), _) => pods.keeps_data(claim.path()),
+            (None, Some(volume)) => {
+                pods.data_in(&volume, &format!("remove this volume, and {fix}"), replicas)
+            }
+            (None, None) => pods.lose_data(storage.path(), fix),
+        })
     }
 }
 
@@ -260,14 +198,7 @@ fn updates(pods: Created, part: &Node<'_>, replicas: i64) -> Result<Created, Fie
         return Ok(pods.updates_in_turn("the operator restarts one pod at a time"));
     }
 
-    let statement = Statement::number(
-        Fact::Updated,
-        at_once,
-        format!("an update can restart {at_once} of {replicas} pods at once"),
-    );
-    Ok(pods.state(
-        statement
-            .improved_by(format!("remove {}", limit.path()))
-            .at(limit.path()),
-    ))
+    let reason = format!("an update can restart {at_once} of {replicas} pods at once");
+    let statement = Statement::number(Fact::Updated, at_once, reason).at(limit.path());
+    Ok(pods.state(statement.improved_by(format!("remove {}", limit.path()))))
 }

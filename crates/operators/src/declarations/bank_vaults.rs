@@ -29,7 +29,7 @@ pub(super) const VAULT: Declaration = Declaration {
         members: "`spec.size`",
         budget: "**none**",
         apart: "only with `spec.podAntiAffinity`",
-        storage: "**the container**, unless a claim is mounted or the storage is elsewhere",
+        storage: "**the container**, unless a PVC is mounted or the storage is elsewhere",
     },
     parts: &[
         Part { only_if: &[Test(uses_raft)], ..SERVERS },
@@ -80,7 +80,7 @@ const SERVERS: Part = Part {
             OTHERWISE,
             Storage::Lost(
                 CLAIMS,
-                "add a claim to spec.volumeClaimTemplates, and mount it at the path of the storage in spec.volumeMounts",
+                "add a PVC to spec.volumeClaimTemplates, and mount it at the path of the storage in spec.volumeMounts",
             ),
         ),
     ],
@@ -166,6 +166,6 @@ fn add_variable(place: &Place<'_>, mut set: Created) -> Result<Created, FieldErr
     } else {
         json!({ "name": "VAULT_LOCAL_CONFIG", "value": "storage \"other\" {}" })
     };
-    set.object["spec"]["template"]["spec"]["containers"][0]["env"] = json!([variable]);
+    set.pod()["containers"][0]["env"] = json!([variable]);
     Ok(set)
 }

@@ -8,7 +8,6 @@ use policy::{Disruption, Statement};
 use workload::Node;
 
 use super::prelude::*;
-use crate::advice::Advice;
 use crate::created::ZONE;
 
 const SHARES_NODES: &str = "spec.allowMultipleNodesPerWorker";
@@ -42,7 +41,7 @@ pub(super) const SUMMARY: Summary = Summary {
     members: "`spec.size`",
     budget: "one eviction at a time",
     apart: "required",
-    storage: "a claim",
+    storage: "a PVC",
 };
 pub(super) const ONE_AT_A_TIME: Budget = Budget {
     name: "{part}-pdb",
@@ -130,12 +129,8 @@ pub(super) fn place_racks(
         racks.path()
     );
     let mut set = set
-        .with_advice(Advice::new(
-            &[NO_ANTI_AFFINITY, ONLY_PREFERRED],
-            switch.path(),
-            text,
-        ))
-        .with_advice(Advice::new(&[ZONE_MAJORITY], racks.path(), fix));
+        .recommend(&[NO_ANTI_AFFINITY, ONLY_PREFERRED], switch.path(), text)
+        .recommend(&[ZONE_MAJORITY], racks.path(), fix);
 
     let (all, mut zones) = (racks.items()?, BTreeSet::new());
     for rack in &all {

@@ -13,9 +13,9 @@ const UNATTENDED: &[policy::Fact] = &[Updated, Restarts];
 
 const SUMMARY: Summary = Summary {
     members: "`spec.instances[].replicas`",
-    budget: "one pod of each instance set stays available; no budget for a set of one",
+    budget: "one pod of each instance set stays available; no PDB for a set of one",
     apart: "preferred",
-    storage: "a claim",
+    storage: "a PVC",
 };
 
 #[rustfmt::skip]

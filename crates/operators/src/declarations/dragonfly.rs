@@ -18,9 +18,9 @@ pub(super) const DRAGONFLY: Declaration = Declaration {
     kind: "Dragonfly",
     summary: Summary {
         members: "`spec.replicas`",
-        budget: "one eviction at a time; no budget if there is one pod",
+        budget: "one eviction at a time; no PDB if there is one pod",
         apart: "**none**",
-        storage: "**memory**, unless `spec.snapshot` has a claim",
+        storage: "**memory**, unless `spec.snapshot` has a PVC",
     },
     parts: &[Part {
         runs: ("dragonfly", &[]),

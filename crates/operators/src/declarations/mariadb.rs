@@ -28,7 +28,7 @@ pub(super) const MARIADB: Declaration = Declaration {
         members: "`spec.replicas`",
         budget: "half of the pods stay available, with replication or Galera; never updated",
         apart: "only with `spec.affinity.antiAffinityEnabled`",
-        storage: "a claim, unless `spec.storage.ephemeral` is set",
+        storage: "a PVC, unless `spec.storage.ephemeral` is set",
     },
     parts: &[
         Part { only_if: &[On(GALERA)], runs: ("mariadb-galera", &[]), ..SERVERS },

@@ -36,7 +36,7 @@ mod prelude {
     pub(super) use crate::created::{Created, HOST, SPREAD};
     pub(super) use crate::declared::When::*;
     pub(super) use crate::declared::*;
-    pub(super) use crate::model::{EVERYTHING, Operator, PLACEMENT, Summary};
+    pub(super) use crate::model::{COMMAND, EVERYTHING, Operator, PLACEMENT, Summary};
 }
 
 const ALL: &[Declaration] = &[

@@ -26,7 +26,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
         members: "`spec.instances`",
         budget: "one eviction at a time",
         apart: "**none**",
-        storage: "a claim",
+        storage: "a PVC",
     },
     parts: &[Part {
         runs: ("mysql/community-server", &["--group-replication"]),

@@ -1,6 +1,5 @@
 //! Patroni, which several operators of PostgreSQL use. Its members do not vote: the lock of the primary is in the Kubernetes API.
 
-use policy::Statement;
 use workload::Node;
 
 use super::prelude::*;
@@ -33,7 +32,7 @@ pub(super) fn wait_for_replicas(
         .map_or(1, i64::from)
         .max(1);
     let reason = format!("each commit waits for {replicas} of the replicas");
-    let statement = Statement::number(Tolerated, (total - 1 - replicas).max(0), reason)
-        .improved_by(format!("use {} instances or more", replicas + 2));
-    Ok(set.state(statement.at(settings.get("synchronous_mode_strict")?.path())))
+    let fix = format!("use {} instances or more", replicas + 2);
+    let path = settings.get("synchronous_mode_strict")?.path();
+    Ok(set.tolerates((total - 1 - replicas).max(0), reason, fix, path))
 }

@@ -30,7 +30,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
         members: "`spec.replicas`",
         budget: "**none**",
         apart: "**none**",
-        storage: "a claim, unless `spec.persistence.storage` is 0",
+        storage: "a PVC, unless `spec.persistence.storage` is 0",
     },
     parts: &[SERVERS],
 };
@@ -129,8 +129,7 @@ fn covers_data(place: &Place<'_>) -> Result<bool, FieldError> {
 
 fn complete_pods(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError> {
     // A node opens this port only after it has found its peers, which matters if the pods start in order.
-    set.object["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] =
-        json!({ "tcpSocket": { "port": 5672 } });
+    set.pod()["containers"][0]["readinessProbe"] = json!({ "tcpSocket": { "port": 5672 } });
 
     // A constraint about zones is merged into that of the operator, which has a selector.
     if place.dig(NO_SPREAD)?.string()? != Some("true") {

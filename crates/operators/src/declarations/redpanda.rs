@@ -27,7 +27,7 @@ pub(super) const REDPANDA: Declaration = Declaration {
         members: "`spec.clusterSpec.statefulset.replicas`; not known with a `NodePool`",
         budget: "one eviction at a time",
         apart: "required",
-        storage: "a claim",
+        storage: "a PVC",
     },
     parts: &[BROKERS],
 };

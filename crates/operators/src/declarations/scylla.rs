@@ -18,7 +18,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
         members: "`spec.datacenter.racks[].members`",
         budget: "one eviction at a time",
         apart: "**none**",
-        storage: "a claim",
+        storage: "a PVC",
     },
     parts: &[Part {
         at: "spec.datacenter.racks[]",

@@ -24,7 +24,7 @@ pub(super) const FAILOVER: Declaration = Declaration {
         members: "`spec.redis.replicas` and `spec.sentinel.replicas`",
         budget: "2 pods of each stay available; 1 if there are at most 2 Redis servers",
         apart: "preferred",
-        storage: "**`emptyDir`**, unless `spec.redis.storage` has a claim",
+        storage: "**`emptyDir`**, unless `spec.redis.storage` has a PVC",
     },
     parts: &[SERVERS, SENTINELS],
 };
@@ -32,7 +32,7 @@ pub(super) const FAILOVER: Declaration = Declaration {
 const TWO_STAY: Budget = Budget {
     name: "rfr-{name}",
     default: Limit::MinAvailable(2),
-    instead: "set spec.redis.replicas to 3, or set spec.redis.disablePodDisruptionBudget to true and delete the budget",
+    instead: "set spec.redis.replicas to 3, or set spec.redis.disablePodDisruptionBudget to true and delete the PDB",
     ..BUDGET
 };
 
@@ -87,7 +87,7 @@ const SERVERS: Part = Part {
 
 const TWO_SENTINELS: Budget = Budget {
     name: "rfs-{name}",
-    instead: "run 3 Redis servers and 3 sentinels; or set spec.sentinel.disablePodDisruptionBudget to true, and replace the budget by your own",
+    instead: "run 3 Redis servers and 3 sentinels; or set spec.sentinel.disablePodDisruptionBudget to true, and replace the PDB by your own",
     ..TWO_STAY
 };
 

@@ -45,7 +45,7 @@ pub(super) const POSTGRESQL: Declaration = Declaration {
         members: "`spec.numberOfInstances`",
         budget: "no eviction of the primary",
         apart: "only with `enable_pod_antiaffinity` in the operator's configuration",
-        storage: "a claim",
+        storage: "a PVC",
     },
     parts: &[Part {
         runs: ("spilo", &[]),
@@ -167,11 +167,7 @@ fn configure(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError>
     }
 
     let text = "in the configuration of the operator, set enable_pod_antiaffinity to true, and do not make it a preference";
-    let set = set.with_advice(Advice::new(
-        &[NO_ANTI_AFFINITY, ONLY_PREFERRED],
-        instances,
-        text,
-    ));
+    let set = set.recommend(&[NO_ANTI_AFFINITY, ONLY_PREFERRED], instances, text);
     patroni::wait_for_replicas(set, &place.dig("spec.patroni")?, place.members)
 }
 
@@ -180,7 +176,7 @@ fn advise_on_budget(place: &Place<'_>, budget: Created) -> Result<Created, Field
     let text = "cordon the node first, as kubectl drain does, so that the operator moves the pod; or set spec.numberOfInstances to 2";
     let more = Advice::new(&[BLOCKS_DRAINS], instances, text)
         .with_edits(vec![workload::edit::Edit::set(instances, 2)]);
-    let text = "select only the replicas, by the label spilo-role: replica";
+    let text = "delete this PodDisruptionBudget; that of the operator protects the primary";
     let beside = Advice::new(&[OVERLAPPING_BUDGETS], instances, text);
 
     // A configuration outside the input can switch the budget off.

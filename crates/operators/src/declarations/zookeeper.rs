@@ -43,7 +43,7 @@ pub(super) const CLUSTER: Declaration = Declaration {
         members: "`spec.replicas`",
         budget: "one eviction at a time; never updated",
         apart: "preferred",
-        storage: "a claim, unless `spec.storageType` is `ephemeral`",
+        storage: "a PVC, unless `spec.storageType` is `ephemeral`",
     },
     parts: &[Part {
         runs: ("zookeeper", &[]),

@@ -3,19 +3,16 @@
 use policy::quorum::majority;
 use policy::{Fact, Statement};
 use serde_json::{Value, json};
-use workload::edit::{Edit, instruction};
+use workload::edit::Edit;
 use workload::{FieldError, Node, Path};
 
 use super::{
     Apart, Budget, Fields, Limit, POD_SPEC, Part, Place, Storage, Then, Tolerance, Update, When,
 };
 use crate::advice::Advice;
-use crate::codes::{BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM};
-use crate::created::{Created, ENSEMBLE, HOST, Pods, budget};
-use crate::facts::Doubt;
 
-/// The codes of the findings about the limit of a budget.
-const WRONG_LIMIT: &[&str] = &[BLOCKS_DRAINS, HOLDS_NOTHING_BACK, MAY_LOSE_QUORUM];
+use crate::created::{Created, ENSEMBLE, HOST, Pods, WRONG_LIMIT, budget};
+use crate::facts::Doubt;
 
 /// Returns the budgets and then the StatefulSets of all parts.
 pub(super) fn all(
@@ -46,10 +43,8 @@ fn stateful_set(part: &Part, place: &Place<'_>) -> Result<Created, FieldError> {
     let pods = Pods {
         name: place.fill(part.name)?,
         selector: place.selector()?,
-        labels: json!({}),
         container: json!({ "name": image.rsplit('/').next(), "image": image, "args": args }),
-        defaults: json!({}),
-        fields: &[],
+        ..Pods::default()
     };
     let mut set = pods.create(place.resource, &place.part)?;
     for field in part.members.fields {
@@ -88,7 +83,7 @@ fn stateful_set(part: &Part, place: &Place<'_>) -> Result<Created, FieldError> {
     if let Some(tolerance) = place.choose(part.tolerance)? {
         set = tolerate(set, place, tolerance);
     }
-    Ok(set.operated(part.shows))
+    Ok(part.shows.into_iter().fold(set, Created::operated))
 }
 
 fn copy(set: &mut Created, place: &Place<'_>, fields: Fields) -> Result<(), FieldError> {
@@ -125,8 +120,7 @@ fn follow(
         Then::Advise(codes, field, value) => {
             let value: Value = serde_json::from_str(value).unwrap_or_else(|_| value.into());
             let edit = Edit::set(place.dig(field)?.path(), value);
-            let text = instruction(&edit);
-            set = set.advise(codes, edit, text);
+            set = set.advise_edit(codes, edit);
         }
     }
     Ok(set)
@@ -221,7 +215,7 @@ fn disruption_budget(declared: &Budget, place: &Place<'_>) -> Result<Created, Fi
         own => place.labels(own)?,
     };
     let name = place.fill(declared.name)?;
-    let mut created = budget(place.resource, &name, &selector, &limit, (&place.part, &[]))?;
+    let mut created = budget(place.resource, &name, &selector, &limit)?.set_in(&place.part, &[])?;
     for (field, source) in [("spec.maxUnavailable", &max), ("spec.minAvailable", &min)] {
         if let Some(source) = source {
             created.trace(Path::fields(field), source.path());
@@ -242,6 +236,5 @@ fn disruption_budget(declared: &Budget, place: &Place<'_>) -> Result<Created, Fi
             return Ok(created.with_advice(advice));
         }
     };
-    let text = instruction(&edit);
-    Ok(created.advise(WRONG_LIMIT, edit, text))
+    Ok(created.advise_edit(WRONG_LIMIT, edit))
 }

@@ -14,6 +14,7 @@ use policy::{Disruption, Fact};
 use workload::FieldError;
 
 use crate::created::{Created, SPREAD};
+use crate::facts::{self, Operated};
 use crate::model::{Model, Operator, Summary, Unread};
 
 pub(crate) use place::{Place, When};
@@ -55,15 +56,8 @@ const POD_SPEC: Fields = &[
     (NODE_SELECTOR, "nodeSelector"),
 ];
 
-/// The facts that most operators take care of.
-pub(crate) const OPERATED: &[Fact] = &[
-    Fact::OneCluster,
-    Fact::Readiness,
-    Fact::Rejoins,
-    Fact::Restarts,
-];
-/// The facts that another command of the container can change.
-pub(crate) const COMMAND: &[Fact] = &[Fact::OneCluster, Fact::Data, Fact::Rejoins, Fact::Restarts];
+/// The operator takes care of the usual facts.
+pub(crate) const OPERATED: Option<&Operated> = Some(facts::OPERATED);
 /// The facts that another probe can change.
 pub(crate) const PROBE: &[Fact] = &[Fact::Readiness, Fact::Restarts];
 
@@ -105,8 +99,8 @@ pub(crate) struct Part {
     pub(crate) storage: Cases<Storage>,
     pub(crate) update: Cases<Update>,
     pub(crate) tolerance: Cases<Tolerance>,
-    /// The facts that the operator takes care of, out of [`OPERATED`].
-    pub(crate) shows: &'static [Fact],
+    /// The facts that the operator takes care of, if the pods are a system.
+    pub(crate) shows: Option<&'static Operated>,
     /// Exceptions. Each case that holds counts, and is about the field of its first condition.
     pub(crate) rules: Cases<Then>,
     /// The fields that the model does not read, each with the facts that it can change.
@@ -137,7 +131,7 @@ pub(crate) const PART: Part = Part {
     storage: &[],
     update: &[],
     tolerance: &[],
-    shows: &[],
+    shows: None,
     rules: &[],
     unread: &[],
     finish: |_, set| Ok(set),
@@ -289,7 +283,7 @@ impl Declaration {
             summary: self.summary,
             reads,
             unread,
-            create: Box::new(|resource, others| create::all(self.parts, resource, others)),
+            create: Box::new(|resource, others| create::all(self.parts, resource, &others.all)),
         }
     }
 }

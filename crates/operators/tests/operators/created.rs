@@ -15,9 +15,10 @@ fn created(manifest: &str) -> Vec<String> {
         .iter()
         .map(|document| &document.value)
         .collect();
+    let neighbours = operators::Neighbours::new(resources.clone());
     let created = resources
         .iter()
-        .flat_map(|resource| operators::create(resource, &resources).unwrap());
+        .flat_map(|resource| operators::create(resource, &neighbours).unwrap());
     created.map(|created| line(&created.object)).collect()
 }
 
@@ -318,7 +319,7 @@ fn a_field_of_a_wrong_type_is_named() {
     let resource = serde_json::json!({
         "apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": { "name": "a" }, "spec": { "instances": "3" },
     });
-    let error = operators::create(&resource, &[]).unwrap_err();
+    let error = operators::create(&resource, &operators::Neighbours::default()).unwrap_err();
     assert_eq!(error.path.to_string(), "spec.instances");
 }
 

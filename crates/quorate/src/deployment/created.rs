@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use cluster::DEFAULT_NAMESPACE;
-use operators::Created;
 use operators::codes::{CACHE_WITHOUT_ROOM, HEAP_WITHOUT_ROOM, MALFORMED, START_DEADLOCK};
+use operators::{Created, Neighbours};
 use policy::cluster::Listed;
 use policy::request::Kind;
 use policy::{Finding, Judge, LookupError, ObjectRef, Request, Response};
@@ -90,10 +90,7 @@ pub(crate) fn add(
         .enumerate()
         .filter(|(_, object)| has_operator(object))
     {
-        let others = resources
-            .get(namespace(object))
-            .map_or(&[][..], Vec::as_slice);
-        let created = operators::create(&values[position], others);
+        let created = operators::create(&values[position], &resources[namespace(object)]);
         let created = created.and_then(|created| readable(created, &values[position], policies));
         let created = created.unwrap_or_else(|malformed| {
             all.unreadable.push((position, malformed));
@@ -230,7 +227,7 @@ fn custom_resources<'a>(
     objects: &'a [Arc<Object>],
     values: &'a [Arc<Value>],
     configurations: &'a [Arc<Value>],
-) -> HashMap<&'a str, Vec<&'a Value>> {
+) -> HashMap<&'a str, Neighbours<'a>> {
     let mut by_name = BTreeMap::new();
     for (object, value) in objects
         .iter()
@@ -243,10 +240,11 @@ fn custom_resources<'a>(
     for ((namespace, ..), value) in by_name {
         resources.entry(namespace).or_default().push(value);
     }
-    for all in resources.values_mut() {
+    let neighbours = |(namespace, mut all): (_, Vec<_>)| {
         all.extend(configurations.iter().map(|value| &**value));
-    }
-    resources
+        (namespace, Neighbours::new(all))
+    };
+    resources.into_iter().map(neighbours).collect()
 }
 
 /// Returns a created object with the place of its custom resource.

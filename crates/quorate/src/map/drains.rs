@@ -286,7 +286,7 @@ impl Simulation<'_> {
             [budget] => budget,
             [first, ..] => {
                 let reason = format!(
-                    "{} budgets select it, and Kubernetes then evicts nothing",
+                    "{} PDBs select it, and Kubernetes then evicts nothing",
                     own.len()
                 );
                 return Err(Obstacle::certain(Some(first), reason));
@@ -313,7 +313,7 @@ impl Simulation<'_> {
             ..
         } = budget;
         if let Some(failure) = &budget.failure {
-            let reason = format!("Kubernetes cannot compute the budget: {failure}");
+            let reason = format!("Kubernetes cannot compute the PDB: {failure}");
             return Obstacle::certain(Some(budget), reason);
         }
         if let Some(reaction) = self.reaction_to_cordon(pod) {
@@ -321,12 +321,12 @@ impl Simulation<'_> {
         }
         if *allowed > 0 {
             let reason = format!(
-                "the budget allows {allowed} at once, so another pod must first be ready on another node"
+                "the PDB allows {allowed} at once, so another pod must first be ready on another node"
             );
             return Obstacle::possible(Some(budget), reason);
         }
         if *required == 0 && !pod.is_ready {
-            let reason = "it is not ready, and the budget holds it unless unhealthyPodEvictionPolicy is AlwaysAllow";
+            let reason = "it is not ready, and the PDB holds it unless unhealthyPodEvictionPolicy is AlwaysAllow";
             return Obstacle::certain(Some(budget), reason);
         }
 
@@ -336,7 +336,7 @@ impl Simulation<'_> {
         });
         let cause = pending.map(|pod| format!(", because {} is Pending", pod.name));
         let reason = format!(
-            "the budget requires {required} ready pods, and there are {healthy}{}",
+            "the PDB requires {required} ready pods, and there are {healthy}{}",
             cause.unwrap_or_default()
         );
         Obstacle::certain(Some(budget), reason)

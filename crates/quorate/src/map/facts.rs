@@ -35,19 +35,9 @@ impl Facts {
         for (disruption, all) in &mut self.rows {
             // The workloads of a system mostly say the same.
             let is_same = |known: &Evidence| {
-                (
-                    known.fact,
-                    known.effect,
-                    known.number,
-                    &known.reason,
-                    &known.source,
-                ) == (
-                    evidence.fact,
-                    evidence.effect,
-                    evidence.number,
-                    &evidence.reason,
-                    &evidence.source,
-                )
+                (known.fact, known.effect) == (evidence.fact, evidence.effect)
+                    && (known.number, &known.source) == (evidence.number, &evidence.source)
+                    && known.reason == evidence.reason
             };
             if concerns(*disruption) && !all.iter().any(is_same) {
                 all.push(evidence.clone());

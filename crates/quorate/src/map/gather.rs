@@ -136,15 +136,11 @@ impl Gatherer<'_> {
             facts.state(statement, Some(place));
         }
 
-        small_cluster::state(self.configured.size, system.members, &mut facts);
+        let size = self.configured.size;
+        small_cluster::state(size, system.members, &mut facts);
         if let Some(members) = system.members {
-            let zones = around::zones_of_volumes(
-                system,
-                self.applied,
-                self.configured.size,
-                &self.searches,
-            );
-            room::fit_advice(self.configured.size, zones, members, &mut facts);
+            let zones = around::zones_of_volumes(system, self.applied, size, &self.searches);
+            room::fit_advice(size, zones, members, &mut facts);
         }
         for entry in self.entries(system) {
             match entry.fact() {
@@ -207,12 +203,8 @@ impl Gatherer<'_> {
         };
         created::doubt(self.applied, &system.workloads, is_accepted, &mut all);
 
-        all.extend(around::statements(
-            system,
-            self.applied,
-            self.configured.size,
-            &self.searches,
-        ));
+        let (applied, size) = (self.applied, self.configured.size);
+        all.extend(around::statements(system, applied, size, &self.searches));
         all
     }
 

@@ -51,7 +51,7 @@ pub(super) fn statements(system: &System, applied: &Applied) -> Vec<Statement> {
     }
 
     if !system.services.is_empty() {
-        let reason = "its members are in several namespaces, and Quorate does not compare their nodes and budgets";
+        let reason = "its members are in several namespaces, and Quorate does not compare their nodes and PDBs";
         let facts = [Fact::PerNode, Fact::PerZone, Fact::Evicted, Fact::Updated];
         statements.extend(facts.map(|fact| Statement::unknown(fact, reason, "")));
     }

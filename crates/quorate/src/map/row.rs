@@ -243,7 +243,7 @@ fn offer_to_settle(doubt: &mut Evidence) {
     let code = doubt.code.unwrap_or(doubt.fact.unverified());
     let offer = match &doubt.setting {
         _ if doubt.is_unverified() && doubt.fact.is_number() => {
-            format!("state the fact {} in quorate.yaml", doubt.fact.name())
+            format!("declare the fact {} in quorate.yaml", doubt.fact.name())
         }
         Some(field) if code == UNREAD_FIELD => {
             format!(

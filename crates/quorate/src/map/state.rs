@@ -136,25 +136,12 @@ impl<'a> State<'a> {
         systems: &[System],
     ) -> Self {
         let mut owners = HashMap::default();
-        for (position, system) in systems
-            .iter()
-            .enumerate()
-            .filter(|(_, system)| !system.is_source)
-        {
-            for object in system
-                .objects
-                .iter()
-                .map(|part| &part.object)
-                .chain(&system.sets)
-            {
-                owners.insert(
-                    (
-                        object.namespace.as_deref(),
-                        object.kind.as_str(),
-                        object.name.as_deref(),
-                    ),
-                    position,
-                );
+        let all = systems.iter().enumerate();
+        for (position, system) in all.filter(|(_, system)| !system.is_source) {
+            let parts = system.objects.iter().map(|part| &part.object);
+            for object in parts.chain(&system.sets) {
+                let (namespace, name) = (object.namespace.as_deref(), object.name.as_deref());
+                owners.insert((namespace, object.kind.as_str(), name), position);
             }
         }
         let mut state = Self {
@@ -344,37 +331,21 @@ impl<'a> Pod<'a> {
 
 impl Budget {
     fn read(name: Name, value: &Value) -> Option<Self> {
-        let number = |field| {
-            Node::root(value)
-                .value_at(field)
-                .and_then(Value::as_i64)
-                .unwrap_or_default()
-        };
-        let (required, healthy) = (
-            number("status.desiredHealthy"),
-            number("status.currentHealthy"),
-        );
-        let policy = Node::root(value)
-            .value_at("spec.unhealthyPodEvictionPolicy")
-            .and_then(Value::as_str);
+        let node = Node::root(value);
+        let number = |field| node.value_at(field).and_then(Value::as_i64).unwrap_or(0);
+        let required = number("status.desiredHealthy");
+        let healthy = number("status.currentHealthy");
+        let allows_unready = value["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow";
+        let failed =
+            condition(value, "DisruptionAllowed").filter(|it| it["reason"] == "SyncFailed");
         Some(Self {
             name,
-            selector: Node::root(value)
-                .dig("spec.selector")
-                .and_then(|selector| Selector::read(&selector))
-                .ok()?,
+            selector: Selector::read(&node.dig("spec.selector").ok()?).ok()?,
             allowed: number("status.disruptionsAllowed"),
             required,
             healthy,
-            holds_unready: policy != Some("AlwaysAllow") && (healthy < required || required == 0),
-            failure: condition(value, "DisruptionAllowed")
-                .filter(|condition| condition["reason"] == "SyncFailed")
-                .map(|condition| {
-                    condition["message"]
-                        .as_str()
-                        .unwrap_or("SyncFailed")
-                        .to_owned()
-                }),
+            holds_unready: !allows_unready && (healthy < required || required == 0),
+            failure: failed.map(|it| it["message"].as_str().unwrap_or("SyncFailed").to_owned()),
         })
     }
 }

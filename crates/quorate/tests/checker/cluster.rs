@@ -445,7 +445,7 @@ fn longhorn_and_the_operator_of_zalando_react_to_a_cordon() {
         (
             "longhorn.io/component",
             "instance-manager",
-            "Longhorn deletes this budget",
+            "Longhorn deletes this PDB",
         ),
         (
             "spilo-role",
@@ -472,7 +472,7 @@ fn a_budget_that_cannot_be_computed_gives_its_reason() {
     ]);
     says(
         &[pod("web-0", "n1", "ReplicaSet", true), failed],
-        &["n1 no a/web-0: Kubernetes cannot compute the budget: no scale subresource"],
+        &["n1 no a/web-0: Kubernetes cannot compute the PDB: no scale subresource"],
     );
 }
 

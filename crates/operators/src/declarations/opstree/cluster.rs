@@ -77,13 +77,9 @@ fn need_followers(place: &Place<'_>, set: Created) -> Result<Created, FieldError
         .or(place.dig(SIZE)?.int32()?)
         .map_or(0, i64::from);
     if followers < place.members {
-        let statement = Statement::number(
-            Tolerated,
-            0,
-            "a leader has no follower that takes over its keys",
-        );
+        let reason = "a leader has no follower that takes over its keys";
         let fix = format!("set {} to {}", own.path(), place.members);
-        return Ok(set.state(statement.improved_by(fix).at(own.path())));
+        return Ok(set.tolerates(0, reason, fix, own.path()));
     }
 
     let statement = Statement::number(Tolerated, 1, "each leader has a follower");

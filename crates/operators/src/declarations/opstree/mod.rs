@@ -5,7 +5,6 @@ pub(super) mod replication;
 pub(super) mod sentinel;
 
 use super::prelude::*;
-use crate::advice::Advice;
 
 const OPERATOR: Operator = Operator {
     name: "Opstree Redis Operator",
@@ -20,7 +19,7 @@ const SUMMARY: Summary = Summary {
     members: "`spec.clusterSize`",
     budget: "only with `spec.pdb.enabled`; a majority stays available",
     apart: "**none**",
-    storage: "**the container**, unless `spec.storage` has a claim",
+    storage: "**the container**, unless `spec.storage` has a PVC",
 };
 
 #[rustfmt::skip]
@@ -122,7 +121,7 @@ fn relabel(place: &Place<'_>, mut set: Created) -> Result<Created, FieldError> {
 
     if place.dig(".pdb.enabled")?.boolean()? == Some(true) && !keeps_labels(place)? {
         let text = "create a PodDisruptionBudget of your own; that of the operator selects no pods, because metadata.labels replaces their label app or role";
-        set = set.with_advice(Advice::new(&[MISSING_BUDGET], own.path(), text));
+        set = set.recommend(&[MISSING_BUDGET], own.path(), text);
     }
     Ok(set.with_peers(selector))
 }

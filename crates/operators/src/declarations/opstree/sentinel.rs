@@ -1,7 +1,5 @@
 //! The `RedisSentinel` of Opstree's operator, read from `internal/k8sutils/redis-sentinel.go`.
 
-use policy::Statement;
-
 use super::{GROUP, OPERATOR, SERVERS, SUMMARY, relabel};
 use crate::declarations::prelude::*;
 
@@ -45,10 +43,6 @@ fn need_quorum(place: &Place<'_>, set: Created) -> Result<Created, FieldError> {
         return Ok(set);
     }
     let reason = format!("a failover needs {quorum} sentinels");
-    let statement = Statement::number(Tolerated, (place.members - quorum).max(0), reason);
-    Ok(set.state(
-        statement
-            .improved_by(format!("set {} to {majority}", field.path()))
-            .at(field.path()),
-    ))
+    let fix = format!("set {} to {majority}", field.path());
+    Ok(set.tolerates((place.members - quorum).max(0), reason, fix, field.path()))
 }

@@ -26,14 +26,6 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         return Vec::new();
     }
 
-    let volumes = workload.pod.items_at("volumes").unwrap_or_default();
-    let names = volumes
-        .iter()
-        .filter_map(|it| it.text_at("persistentVolumeClaim.claimName").ok());
-    let named: Vec<_> = names
-        .filter_map(|name| around.find("v1", "PersistentVolumeClaim", workload.namespace, name))
-        .collect();
-
     let mut statements = workload.object.states(Fact::Running, || {
         let mut all = Vec::new();
         for template in &templates {
@@ -42,16 +34,14 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
         Ok(all)
     });
     // With several members, a named claim is for something else, or `persistent-data` reports it.
-    for claim in named
-        .iter()
-        .filter(|_| templates.is_empty() && workload.replicas == 1)
-    {
+    let is_for_data = templates.is_empty() && workload.replicas == 1;
+    for claim in around.named_claims(workload).iter().filter(|_| is_for_data) {
         statements.extend(claim.states(Fact::Running, || {
             unusable(workload, &claim.node.get("spec")?)
         }));
     }
     for (api_version, kind, volumes) in USERS {
-        let users = around.once(&format!("{kind} with a claim"), workload.namespace, || {
+        let users = around.once(&format!("{kind} with a PVC"), workload.namespace, || {
             let mut all = around.list(api_version, kind, workload.namespace);
             all.retain(|user| {
                 let volumes = user.node.items_at(volumes).unwrap_or_default();
@@ -76,36 +66,27 @@ fn unusable(workload: &Workload<'_>, claim: &Node<'_>) -> Result<Option<Statemen
         .iter()
         .any(|it| it.node.value_at("volumeDevices").is_some());
 
-    let (field, reason, settle) = if claim.text_at("volumeMode")? == "Block" && !has_devices {
-        (
-            "volumeMode",
-            "a container cannot mount a claim for a block device",
-            "remove volumeMode",
-        )
-    } else if !claim.text_at("volumeName")?.is_empty() && workload.replicas > 1 {
-        (
-            "volumeName",
-            "the claims of all members name the same volume, which only one can bind",
-            "remove volumeName",
-        )
-    } else if claim
+    let has_source = claim
         .value_at("dataSource")
         .or(claim.value_at("dataSourceRef"))
-        .is_some()
-        && workload.replicas > 1
-    {
-        (
-            "dataSource",
-            "all members start from a copy of the same data, with the same identity",
-            "restore with the tools of the system",
-        )
-    } else {
-        return Ok(None);
+        .is_some();
+    let doubt = |field, reason, settle| {
+        let statement = Statement::doubt("unusable-claim", Fact::Running, reason, settle);
+        Some(statement.at(claim.path().field(field)))
     };
-    Ok(Some(
-        Statement::doubt("unusable-claim", Fact::Running, reason, settle)
-            .at(claim.path().field(field)),
-    ))
+
+    Ok(if claim.text_at("volumeMode")? == "Block" && !has_devices {
+        let reason = "a container cannot mount a PVC for a block device";
+        doubt("volumeMode", reason, "remove volumeMode")
+    } else if !claim.text_at("volumeName")?.is_empty() && workload.replicas > 1 {
+        let reason = "the PVCs of all members name the same volume, which only one can bind";
+        doubt("volumeName", reason, "remove volumeName")
+    } else if has_source && workload.replicas > 1 {
+        let reason = "all members start from a copy of the same data, with the same identity";
+        doubt("dataSource", reason, "restore with the tools of the system")
+    } else {
+        None
+    })
 }
 
 /// Returns the doubt if another workload mounts the claim of a member. It can change the data, and keep the volume on its node.
@@ -130,6 +111,7 @@ fn shared(workload: &Workload<'_>, user: &Object<'_>, volumes: &'static str) -> 
         .node
         .items_at("spec.volumeClaimTemplates")
         .ok()?;
+    let own = workload.pod.items_at("volumes").unwrap_or_default();
     user.node.items_at(volumes).ok()?.iter().find_map(|volume| {
         let claim = volume.string_at("persistentVolumeClaim.claimName").ok()??;
         let mut names = templates
@@ -137,29 +119,15 @@ fn shared(workload: &Workload<'_>, user: &Object<'_>, volumes: &'static str) -> 
             .filter_map(|it| it.text_at("metadata.name").ok());
         let is_named = |own: &Node<'_>| own.text_at("persistentVolumeClaim.claimName") == Ok(claim);
         let is_own = names.any(|name| is_of_member(claim, &format!("{name}-{set}")))
-            || templates.is_empty()
-                && workload
-                    .pod
-                    .items_at("volumes")
-                    .ok()?
-                    .first()
-                    .is_some_and(is_named);
+            || templates.is_empty() && own.first().is_some_and(is_named);
         is_own.then_some(())?;
 
         let reason = format!(
-            "{} also mounts the claim {claim}, and can change it or keep it on a node",
+            "{} also mounts the PVC {claim}, and can change it or keep it on a node",
             user.spoken()
         );
-        let statement = Statement::doubt(
-            "shared-claim",
-            Fact::Data,
-            reason,
-            "use a snapshot of the claim, or ask the server",
-        );
-        Some(
-            statement
-                .in_object(Some(user.identity.clone()))
-                .at(volume.path()),
-        )
+        let settle = "use a snapshot of the PVC, or ask the server";
+        let statement = Statement::doubt("shared-claim", Fact::Data, reason, settle);
+        Some(user.has(statement.at(volume.path())))
     })
 }

@@ -2,8 +2,9 @@
 
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
+use serde_json::Map;
 use workload::Node;
-use workload::selector::{Answer, Selector};
+use workload::selector::Selector;
 
 use crate::map::around::objects::{Around, Object, Workload};
 
@@ -50,27 +51,20 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let acting = around.once("acting resources", workload.namespace, || {
         acting(around, workload.namespace)
     });
-    let by_resource = acting
-        .iter()
-        .find(|object| is_about(&object.node, workload))
-        .map(|object| {
-            let reason = format!(
-                "Quorate does not read {}, which is about the members",
-                object.spoken()
-            );
-            let statement = Statement::doubt(
-                "unread-controller",
-                Fact::Running,
-                reason,
-                "check that it neither stops nor separates them",
-            );
-            statement.in_object(Some(object.identity.clone()))
-        });
-    by_resource
-        .into_iter()
-        .chain(timer(workload))
-        .chain(closed_by_mesh(workload))
-        .collect()
+    let about_it = acting.iter().find(|it| is_about(&it.node, workload));
+    let by_resource = about_it.map(|object| {
+        let name = object.spoken();
+        let reason = format!("Quorate does not read {name}, which is about the members");
+        let settle = "check that it neither stops nor separates them";
+        object.has(Statement::doubt(
+            "unread-controller",
+            Fact::Running,
+            reason,
+            settle,
+        ))
+    });
+    let all = [by_resource, timer(workload), closed_by_mesh(workload)];
+    all.into_iter().flatten().collect()
 }
 
 /// Returns the custom resources of a namespace that may act on pods.
@@ -78,51 +72,45 @@ fn acting<'a>(around: &Around<'a>, namespace: &str) -> Vec<Object<'a>> {
     // Without its definition, a custom resource that names no namespace counts as outside of all.
     let outside = (namespace == cluster::DEFAULT_NAMESPACE).then_some("");
     let namespaces = [namespace].into_iter().chain(outside);
-    let positions = namespaces
-        .filter_map(|name| around.applied.namespaces.get(name))
-        .flatten();
-    let objects = positions.map(|position| Object::at(around.applied, *position));
-    let acting = objects.filter(|object| {
-        let group = object
-            .identity
-            .api_version
-            .split('/')
-            .next()
-            .unwrap_or_default();
+    let positions = namespaces.filter_map(|name| around.applied.namespaces.get(name));
+    let objects = positions
+        .flatten()
+        .map(|position| Object::at(around.applied, *position));
+    let acting = objects.filter(|Object { node, identity, .. }| {
+        let group = identity.api_version.split('/').next().unwrap_or_default();
         let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
+        let mut fields = TARGETS.iter().chain(&SELECTORS);
         is_custom
-            && !PASSIVE
-                .iter()
-                .any(|part| object.identity.kind.contains(part))
+            && !PASSIVE.iter().any(|part| identity.kind.contains(part))
+            && (is_for_all(node) || fields.any(|field| node.value_at(field).is_some()))
     });
     acting.collect()
 }
 
 fn is_about(object: &Node<'_>, workload: &Workload<'_>) -> bool {
     let selects = |field| {
-        let selector = object
-            .dig(field)
-            .and_then(|labels| Selector::read_map(&labels));
-        selector.is_ok_and(|it| {
-            !it.requirements().is_empty() && it.matches(&workload.labels) == Answer::Yes
-        })
+        let selector = object.dig(field).and_then(|it| Selector::read_map(&it));
+        let is_empty = selector
+            .as_ref()
+            .is_ok_and(|it| it.requirements().is_empty());
+        !is_empty && workload.is_selected(selector)
     };
     let names_it = |field| object.text_at(field) == Ok(workload.object.name());
+    is_for_all(object) || TARGETS.into_iter().any(names_it) || SELECTORS.into_iter().any(selects)
+}
+
+/// Returns whether it is a policy of Istio that limits the traffic of its whole namespace.
+fn is_for_all(object: &Node<'_>) -> bool {
+    let is_empty = |rule: &Node<'_>| rule.object().is_ok_and(|it| it.is_none_or(Map::is_empty));
     let rules = object.items_at("spec.rules").unwrap_or_default();
     let is_open = match object.text_at("spec.action") {
-        Ok("" | "ALLOW") => rules.iter().any(|rule| {
-            rule.object()
-                .is_ok_and(|it| it.is_none_or(|it| it.is_empty()))
-        }),
+        Ok("" | "ALLOW") => rules.iter().any(is_empty),
         action => action == Ok("AUDIT"),
     };
-    // Without a selector, it applies to the whole namespace.
-    let is_for_all = object.text_at("kind") == Ok("AuthorizationPolicy")
+    let targets = ["spec.selector", "spec.targetRef", "spec.targetRefs"];
+    object.text_at("kind") == Ok("AuthorizationPolicy")
         && !is_open
-        && ["spec.selector", "spec.targetRef", "spec.targetRefs"]
-            .iter()
-            .all(|it| object.value_at(it).is_none());
-    is_for_all || TARGETS.into_iter().any(names_it) || SELECTORS.into_iter().any(selects)
+        && targets.iter().all(|it| object.value_at(it).is_none())
 }
 
 fn timer(workload: &Workload<'_>) -> Option<Statement> {
@@ -131,12 +119,8 @@ fn timer(workload: &Workload<'_>) -> Option<Statement> {
     let key = keys.find(|key| TIMERS.contains(&key.as_str()))?;
 
     let reason = format!("the annotation {key} lets a controller stop all members");
-    let statement = Statement::doubt(
-        "scheduled-stop",
-        Fact::Running,
-        reason,
-        "remove the annotation",
-    );
+    let settle = "remove the annotation";
+    let statement = Statement::doubt("scheduled-stop", Fact::Running, reason, settle);
     Some(
         statement
             .during(&[Disruption::Always])
@@ -153,12 +137,7 @@ fn closed_by_mesh(workload: &Workload<'_>) -> Option<Statement> {
     let policy = annotations.ok()?.entry(INBOUND_POLICY).ok()?;
     (policy.string().ok()?? == "deny").then(|| {
         let reason = "Linkerd denies all traffic to the members that no other object allows";
-        Statement::doubt(
-            "mesh-denies",
-            Fact::Running,
-            reason,
-            "check that members and clients have access",
-        )
-        .at(policy.path())
+        let settle = "check that members and clients have access";
+        Statement::doubt("mesh-denies", Fact::Running, reason, settle).at(policy.path())
     })
 }

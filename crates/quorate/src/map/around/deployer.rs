@@ -5,7 +5,7 @@
 
 use policy::Disruption;
 use policy::fact::{Fact, Statement};
-use workload::selector::{Answer, Selector};
+use workload::selector::Selector;
 use workload::{FieldError, Path};
 
 use crate::map::around::objects::{Around, Object, Workload};
@@ -16,33 +16,15 @@ const ARGO_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 const KAPP_STRATEGY: &str = "kapp.k14s.io/update-strategy";
 const FLUX_FORCE: &str = "kustomize.toolkit.fluxcd.io/force";
 
-/// An annotation that makes a deployer delete its object.
-struct Deletion {
-    annotation: &'static str,
-    /// The deployer and the occasion.
-    cause: &'static str,
-    /// Whether each update is such an occasion.
-    is_certain: bool,
-}
-
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     // Deleting a custom resource deletes what its operator has created.
-    let written = Object::at(
-        around.applied,
-        around.applied.created.source(workload.position),
-    );
-    let mut statements = of_object(&written, "all members stop at once");
+    let mut statements = of_object(&workload.written, "all members stop at once");
 
     statements.extend(of_application(around, workload));
     statements.extend(not_installed(around, workload));
 
-    for volume in workload.pod.items_at("volumes").unwrap_or_default() {
-        let name = volume
-            .text_at("persistentVolumeClaim.claimName")
-            .unwrap_or_default();
-        if let Some(claim) = around.find("v1", "PersistentVolumeClaim", workload.namespace, name) {
-            statements.extend(of_object(&claim, "the data in it is lost"));
-        }
+    for claim in around.named_claims(workload) {
+        statements.extend(of_object(&claim, "the data in it is lost"));
     }
     statements
 }
@@ -58,33 +40,22 @@ fn not_installed(around: &Around<'_>, workload: &Workload<'_>) -> Option<Stateme
         let all = kinds.flat_map(|(version, kind)| around.list(version, kind, workload.namespace));
         all.filter(is_skipped).collect()
     });
-    let selects =
-        |object: &&Object<'_>| {
-            let selector = object.node.dig("spec.selector").and_then(|it| {
-                match object.identity.kind.as_str() {
-                    "Service" => Selector::read_map(&it),
-                    _ => Selector::read(&it),
-                }
-            });
-            selector.is_ok_and(|it| it.matches(&workload.labels) == Answer::Yes)
+    let selects = |object: &&Object<'_>| {
+        let read = match object.identity.kind.as_str() {
+            "Service" => Selector::read_map,
+            _ => Selector::read,
         };
+        workload.is_selected(object.node.dig("spec.selector").and_then(|it| read(&it)))
+    };
     let object = skipped.iter().find(selects)?;
 
     let reason = format!(
         "{} is marked so that its deployer does not keep it in the cluster",
         object.spoken()
     );
-    let statement = Statement::doubt(
-        "not-installed",
-        Fact::Running,
-        reason,
-        "remove the hook, or the label or annotation that skips it",
-    );
-    Some(
-        statement
-            .in_object(Some(object.identity.clone()))
-            .at(Path::fields("metadata.annotations")),
-    )
+    let settle = "remove the hook, or the label or annotation that skips it";
+    let statement = Statement::doubt("not-installed", Fact::Running, reason, settle);
+    Some(object.has(statement.at(Path::fields("metadata.annotations"))))
 }
 
 /// Returns the doubt if an Application replaces all objects of the namespace by force. It may deploy only others there.
@@ -117,41 +88,19 @@ fn of_application(around: &Around<'_>, workload: &Workload<'_>) -> Option<Statem
                 "{} deletes its objects at each sync, which can stop all members at once",
                 application.spoken()
             );
-            let statement = Statement::doubt(
-                "forced-sync",
-                Fact::Updated,
-                reason,
-                "remove Force=true from syncOptions",
-            );
-            statement
-                .during(&[Disruption::Update])
-                .in_object(Some(application.identity.clone()))
-                .at(options.path())
+            let settle = "remove Force=true from syncOptions";
+            let statement = Statement::doubt("forced-sync", Fact::Updated, reason, settle);
+            application.has(statement.during(&[Disruption::Update]).at(options.path()))
         })
     })
 }
 
 fn of_object(object: &Object<'_>, effect: &str) -> Vec<Statement> {
-    object.states(Fact::Updated, || {
-        Ok(deletion(object)?.map(|deletion| {
-            let Deletion {
-                annotation, cause, ..
-            } = deletion;
-            let reason = format!("{} is deleted {cause}, and {effect}", object.spoken());
-            let fix = format!("remove the annotation {annotation}");
-            let statement = if deletion.is_certain {
-                Statement::refuted(Fact::Updated, reason, fix)
-            } else {
-                Statement::at_risk(Fact::Updated, reason, fix)
-            };
-            let path = Path::fields("metadata.annotations").key(annotation);
-            statement.during(&[Disruption::Update]).at(path)
-        }))
-    })
+    object.states(Fact::Updated, || deletion(object, effect))
 }
 
-/// Returns the annotation with the worst effect.
-fn deletion(object: &Object<'_>) -> Result<Option<Deletion>, FieldError> {
+/// Returns the statement about the annotation with the worst effect.
+fn deletion(object: &Object<'_>, effect: &str) -> Result<Option<Statement>, FieldError> {
     let annotations = object.node.dig("metadata.annotations")?;
     let has = |key: &str, words: &[&str]| -> Result<bool, FieldError> {
         let text = annotations.entry(key)?.string()?.unwrap_or_default();
@@ -165,42 +114,38 @@ fn deletion(object: &Object<'_>) -> Result<Option<Deletion>, FieldError> {
         || keeps("argocd.argoproj.io/hook-delete-policy", "HookFailed")?;
     let is_forced = has(ARGO_OPTIONS, &["Force=true"])?;
 
-    let (annotation, cause, is_certain) = if is_forced && has(ARGO_OPTIONS, &["Replace=true"])? {
-        (ARGO_OPTIONS, "by Argo CD at each sync", true)
-    } else if has(KAPP_STRATEGY, &["always-replace"])? {
-        (KAPP_STRATEGY, "by kapp at each update", true)
-    } else if has(ARGO_HOOK, &["PreSync", "Sync", "PostSync"])? && !is_kept {
-        (
-            ARGO_HOOK,
-            "by Argo CD at each sync, because it is a hook",
-            true,
-        )
-    } else if has(HELM_HOOK, &["pre-upgrade", "post-upgrade"])? && !is_kept {
-        (
-            HELM_HOOK,
-            "by Helm at each upgrade, because it is a hook",
-            true,
-        )
-    } else if has(HELM_HOOK, &["pre-install", "post-install"])? && !is_kept {
-        (
-            HELM_HOOK,
-            "at each sync if Argo CD deploys this hook",
-            false,
-        )
-    } else if is_forced {
-        (
-            ARGO_OPTIONS,
-            "by Argo CD if a change cannot be applied",
-            false,
-        )
-    } else if has(FLUX_FORCE, &["enabled", "Enabled"])? {
-        (FLUX_FORCE, "by Flux if an immutable field changes", false)
-    } else {
-        return Ok(None);
+    // `is_certain` is whether each update deletes the object.
+    let deleted = |annotation, cause: &str, is_certain| {
+        let reason = format!("{} is deleted {cause}, and {effect}", object.spoken());
+        let fix = format!("remove the annotation {annotation}");
+        let statement = if is_certain {
+            Statement::refuted(Fact::Updated, reason, fix)
+        } else {
+            Statement::at_risk(Fact::Updated, reason, fix)
+        };
+        let path = annotations.path().key(annotation);
+        Some(statement.during(&[Disruption::Update]).at(path))
     };
-    Ok(Some(Deletion {
-        annotation,
-        cause,
-        is_certain,
-    }))
+
+    Ok(if is_forced && has(ARGO_OPTIONS, &["Replace=true"])? {
+        deleted(ARGO_OPTIONS, "by Argo CD at each sync", true)
+    } else if has(KAPP_STRATEGY, &["always-replace"])? {
+        deleted(KAPP_STRATEGY, "by kapp at each update", true)
+    } else if has(ARGO_HOOK, &["PreSync", "Sync", "PostSync"])? && !is_kept {
+        let cause = "by Argo CD at each sync, because it is a hook";
+        deleted(ARGO_HOOK, cause, true)
+    } else if has(HELM_HOOK, &["pre-upgrade", "post-upgrade"])? && !is_kept {
+        let cause = "by Helm at each upgrade, because it is a hook";
+        deleted(HELM_HOOK, cause, true)
+    } else if has(HELM_HOOK, &["pre-install", "post-install"])? && !is_kept {
+        let cause = "at each sync if Argo CD deploys this hook";
+        deleted(HELM_HOOK, cause, false)
+    } else if is_forced {
+        let cause = "by Argo CD if a change cannot be applied";
+        deleted(ARGO_OPTIONS, cause, false)
+    } else if has(FLUX_FORCE, &["enabled", "Enabled"])? {
+        deleted(FLUX_FORCE, "by Flux if an immutable field changes", false)
+    } else {
+        None
+    })
 }

@@ -47,12 +47,12 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
             job.spoken()
         );
         let fix = format!(
-            "give the pods of {} labels that the budget does not select",
+            "give the pods of {} labels that the PDB does not select",
             job.spoken()
         );
         let statement = Statement::at_risk(Fact::Evicted, reason, fix);
         let place = budget.node.path().field("spec").field("selector");
-        Some(statement.in_object(Some(budget.identity.clone())).at(place))
+        Some(budget.has(statement.at(place)))
     };
     let (api_version, kind) = (DISRUPTION_BUDGETS.api_version, DISRUPTION_BUDGETS.kind);
     let budgets = around.list(api_version, kind, workload.namespace);

@@ -123,7 +123,7 @@ fn usages(kind: &str, resource: &str, workload: &Workload<'_>) -> Vec<Usage> {
             let sizes = claims.map(|claim| claim.size.filter(|_| resource == "storage"));
             sizes
                 .map(|size| Usage {
-                    owner: "a claim".to_owned(),
+                    owner: "a PVC".to_owned(),
                     request: size,
                     limit: size,
                 })

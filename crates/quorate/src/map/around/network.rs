@@ -46,10 +46,7 @@ enum Direction {
 #[derive(Clone, Copy)]
 enum Traffic<'a> {
     /// Another member; on any port if there is no number.
-    Member {
-        peer: &'a Workload<'a>,
-        port: Option<i64>,
-    },
+    Member(&'a Workload<'a>, Option<i64>),
     Dns,
 }
 
@@ -97,26 +94,18 @@ fn of_other_policies(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statem
     let mut statements = Vec::new();
     for (policy, selector) in other_policies(around, workload) {
         let selector = selector.and_then(|field| policy.node.dig(field).ok());
-        let selector = selector.and_then(|node| Selector::read(&node).ok());
-        let statement = if let Some(Answer::Yes) =
-            selector.map(|selector| selector.matches(&workload.labels))
-        {
-            Statement::doubt(
-                "unread-network-policy",
-                Fact::OneCluster,
-                format!(
-                    "Quorate does not read {}, which selects the members",
-                    policy.spoken()
-                ),
-                "check that it lets the members reach each other and DNS",
-            )
+        let statement = if selector.is_some_and(|it| workload.is_selected(Selector::read(&it))) {
+            let name = policy.spoken();
+            let reason = format!("Quorate does not read {name}, which selects the members");
+            let settle = "check that it lets the members reach each other and DNS";
+            Statement::doubt("unread-network-policy", Fact::OneCluster, reason, settle)
         } else {
             let kind = &policy.identity.kind;
             let reason = format!("Quorate reads no {kind} of a network plugin");
             let running = around.only(workload.replicas, workload, reason);
             running.assuming(format!("no {kind} separates the members"))
         };
-        statements.push(statement.in_object(Some(policy.identity.clone())));
+        statements.push(policy.has(statement));
     }
     statements.dedup_by(|one, other| one.is_shown() && one.assumes == other.assumes);
     statements
@@ -151,14 +140,7 @@ impl<'a> Isolation<'a> {
         if has_direction && selects != Answer::No {
             self.policies.push(*policy);
             // Reading the rules once shows a wrong field with its policy.
-            let peer = self.workload;
-            self.is_allowed_by(
-                policy,
-                Traffic::Member {
-                    peer,
-                    port: Some(0),
-                },
-            )?;
+            self.is_allowed_by(policy, Traffic::Member(self.workload, Some(0)))?;
         }
         Ok(())
     }
@@ -176,14 +158,12 @@ impl<'a> Isolation<'a> {
             .or_else(|| self.beyond_the_namespace())?;
 
         let place = policy.node.get("spec").ok()?.path();
-        Some(statement.in_object(Some(policy.identity.clone())).at(place))
+        Some(policy.has(statement.at(place)))
     }
 
     fn between_members(&self, peer: &Workload<'a>) -> Option<Statement> {
         let listener = self.listener(peer);
-        let known = self.around.system.system.and_then(catalogue::system);
-        let needed = known.map_or(&[][..], |known| known.peer_ports);
-        let needed: Vec<i64> = needed.iter().copied().map(i64::from).collect();
+        let needed = self.peer_ports();
         let votes = self.around.system.votes == Some(true);
         let declared = served_ports(listener);
 
@@ -193,7 +173,7 @@ impl<'a> Isolation<'a> {
         let (port, answer) = [None]
             .into_iter()
             .chain(ports)
-            .map(|port| (port, self.allows(Traffic::Member { peer, port })))
+            .map(|port| (port, self.allows(Traffic::Member(peer, port))))
             .find(|(_, answer)| *answer != Answer::Yes)?;
 
         let is_needed = match port {
@@ -221,11 +201,8 @@ impl<'a> Isolation<'a> {
     /// Returns the doubt if the pods may need the API server, a key in the cloud or their operator, and no rule reaches that far.
     fn beyond_the_namespace(&self) -> Option<Statement> {
         let workload = self.workload;
-        let has_account = !matches!(
-            workload.pod.text_at("serviceAccountName"),
-            Ok("" | "default")
-        ) && workload.pod.boolean_at("automountServiceAccountToken")
-            != Ok(Some(false));
+        let has_token = workload.pod.boolean_at("automountServiceAccountToken") != Ok(Some(false));
+        let has_account = workload.has_account() && has_token;
         let is_operated = workload.created.is_some();
         let (rules, peers, traffic) = match self.direction {
             Direction::Egress if has_account || is_operated => {
@@ -238,17 +215,15 @@ impl<'a> Isolation<'a> {
         };
 
         // An operator asks its pods on a port of its own.
-        let system = self.around.system.system.and_then(catalogue::system);
-        let of_members = system.filter(|_| self.direction == Direction::Ingress);
-        let of_members = of_members.map_or(&[][..], |system| system.peer_ports);
-        let is_of_members = |port: i64| of_members.iter().any(|it| i64::from(*it) == port);
+        let mut of_members = self.peer_ports();
+        of_members.retain(|_| self.direction == Direction::Ingress);
 
         let reaches = |rule: &Node<'_>| {
             let ports = rule.items_at("ports").unwrap_or_default();
             let is_for_others = |port: &Node<'_>| {
                 port.value_at("port")
                     .and_then(Value::as_i64)
-                    .is_some_and(|it| DNS_PORTS.contains(&it) || is_of_members(it))
+                    .is_some_and(|it| DNS_PORTS.contains(&it) || of_members.contains(&it))
             };
             let peers = rule.items_at(peers).unwrap_or_default();
             let is_far = |peer: &Node<'_>| {
@@ -264,14 +239,16 @@ impl<'a> Isolation<'a> {
             .iter()
             .flat_map(|it| it.node.items_at(rules).unwrap_or_default());
         (!all.any(|rule| reaches(&rule))).then(|| {
-            let statement = self.denial(
-                traffic,
-                Answer::No,
-                false,
-                format!("allow {traffic}, if the members need it"),
-            );
+            let fix = format!("allow {traffic}, if the members need it");
+            let statement = self.denial(traffic, Answer::No, false, fix);
             statement.during(&[Disruption::Always])
         })
+    }
+
+    fn peer_ports(&self) -> Vec<i64> {
+        let known = self.around.system.system.and_then(catalogue::system);
+        let ports = known.into_iter().flat_map(|known| known.peer_ports);
+        ports.copied().map(i64::from).collect()
     }
 
     fn to_dns(&self) -> Option<Statement> {
@@ -350,7 +327,7 @@ impl<'a> Isolation<'a> {
             item.get("namespaceSelector")?,
             item.get("podSelector")?,
         ];
-        let Traffic::Member { peer, .. } = traffic else {
+        let Traffic::Member(peer, _) = traffic else {
             // The place of DNS differs between clusters, so each rule that leaves the namespace counts.
             let is_beside_dns = self.workload.namespace == "kube-system";
             return Ok(answer(
@@ -407,11 +384,8 @@ impl<'a> Isolation<'a> {
                 let has_number = DNS_PORTS.iter().any(|port| range.contains(port));
                 protocol == "UDP" && (has_number || name == Some("dns"))
             }
-            Traffic::Member { port: None, .. } => protocol == "TCP",
-            Traffic::Member {
-                peer,
-                port: Some(port),
-            } => {
+            Traffic::Member(_, None) => protocol == "TCP",
+            Traffic::Member(peer, Some(port)) => {
                 let listener = self.listener(peer);
                 let is_named = |it: &Port<'_>| {
                     it.name == name && it.container_port.map(i64::from) == Some(port)

@@ -11,7 +11,7 @@ use policy::{Level, ObjectRef};
 use serde_json::Value;
 use workload::container::{Container, Port, containers};
 use workload::member::{Members, POD_INDEX, POD_NAME, REVISION};
-use workload::selector::Labels;
+use workload::selector::{Answer, Labels, Selector};
 use workload::{FieldError, Node, Path};
 
 use crate::config::clusters::ClusterSize;
@@ -58,6 +58,8 @@ pub(super) struct Workload<'a> {
     pub(super) created: Option<&'a Created>,
     /// The part of the custom resource that describes it.
     pub(super) part: Option<Node<'a>>,
+    /// The object that the user writes: the custom resource, or else the workload itself.
+    pub(super) written: Object<'a>,
 }
 
 impl<'a> Around<'a> {
@@ -170,6 +172,16 @@ impl<'a> Around<'a> {
             .collect()
     }
 
+    /// Returns the claims in the input that the volumes of a workload name.
+    pub(super) fn named_claims(&self, workload: &Workload<'_>) -> Vec<Object<'a>> {
+        let claim = |volume: &Node<'_>| {
+            let name = volume.text_at("persistentVolumeClaim.claimName").ok()?;
+            self.find("v1", "PersistentVolumeClaim", workload.namespace, name)
+        };
+        let volumes = workload.pod.items_at("volumes").unwrap_or_default();
+        volumes.iter().filter_map(claim).collect()
+    }
+
     /// Returns the number of members of all workloads.
     pub(super) fn members(&self) -> i64 {
         let own = self.workloads.iter().map(|workload| workload.replicas);
@@ -201,6 +213,11 @@ impl<'a> Object<'a> {
         format!("the {} {}", self.identity.kind, self.name())
     }
 
+    /// Returns a statement whose place is in this object.
+    pub(super) fn has(&self, statement: Statement) -> Statement {
+        statement.in_object(Some(self.identity.clone()))
+    }
+
     /// Returns the statements that `read` makes about fields of this object. If it cannot read one, `fact` is unknown.
     pub(super) fn states<S: IntoIterator<Item = Statement>>(
         &self,
@@ -211,8 +228,7 @@ impl<'a> Object<'a> {
             Ok(statements) => Vec::from_iter(statements),
             Err(error) => vec![unreadable(fact, &error)],
         };
-        let placed = |statement: Statement| statement.in_object(Some(self.identity.clone()));
-        statements.into_iter().map(placed).collect()
+        statements.into_iter().map(|it| self.has(it)).collect()
     }
 }
 
@@ -245,7 +261,7 @@ impl<'a> Workload<'a> {
         }
         let namespace = object.identity.namespace.as_deref();
         let created = applied.created.get(position).map(|(_, created)| created);
-        let resource = Node::root(applied.value(applied.created.source(position)));
+        let written = Object::at(applied, applied.created.source(position));
         Ok(Some(Self {
             position,
             object,
@@ -256,8 +272,19 @@ impl<'a> Workload<'a> {
             containers,
             ports,
             created,
-            part: created.and_then(|it| described_by(&resource, it)),
+            part: created.and_then(|it| described_by(&written.node, it)),
+            written,
         }))
+    }
+
+    /// Returns whether a selector certainly matches its pods.
+    pub(super) fn is_selected(&self, selector: Result<Selector, FieldError>) -> bool {
+        selector.is_ok_and(|selector| selector.matches(&self.labels) == Answer::Yes)
+    }
+
+    /// Returns whether its pods have another `ServiceAccount` than the default one.
+    pub(super) fn has_account(&self) -> bool {
+        !matches!(self.pod.text_at("serviceAccountName"), Ok("" | "default"))
     }
 
     /// Returns the assumption that `limit` admits the pods of an operator, whose fields are not known.

@@ -52,10 +52,8 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let mut statements = Vec::new();
     for resource in own.chain(configuring) {
         let settings = Settings::of(resource.node.value_at("spec").unwrap_or_default(), &pods);
-        let placed = |statement: Statement, seen: &Seen| {
-            let statement = statement.about_setting(&seen.name);
-            statement.in_object(Some(resource.identity.clone()))
-        };
+        let placed =
+            |statement: Statement, seen: &Seen| resource.has(statement.about_setting(&seen.name));
         let reason = |seen: &Seen, why| {
             format!(
                 "{} has {}, so it may be that {why}",
@@ -101,9 +99,10 @@ fn may_belong_to(resource: &Object<'_>, workload: &Workload<'_>) -> bool {
 
 /// Returns the number of pods that the custom resource of a workload has, in all roles.
 fn pods_of_resource(around: &Around<'_>, workload: &Workload<'_>) -> i64 {
-    let source = |workload: &Workload<'_>| around.applied.created.source(workload.position);
     let all = around.all_workloads(workload.namespace);
-    let own = all.iter().filter(|other| source(other) == source(workload));
+    let own = all
+        .iter()
+        .filter(|other| other.written.identity == workload.written.identity);
     own.map(|other| other.replicas).sum()
 }
 

@@ -85,14 +85,7 @@ fn narrowed(workload: &Workload<'_>) -> Option<Statement> {
         let reason = format!(
             "the members may differ in the label {key}, so that they do not count each other"
         );
-        Some(
-            Statement::doubt(
-                "narrowed-selector",
-                fact,
-                reason,
-                "remove it from matchLabelKeys",
-            )
-            .at(rule.path()),
-        )
+        let settle = "remove it from matchLabelKeys";
+        Some(Statement::doubt("narrowed-selector", fact, reason, settle).at(rule.path()))
     })
 }

@@ -6,17 +6,17 @@ use policy::Disruption;
 use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
-use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::objects::{Around, Workload};
 
 pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     if workload.created.is_some() {
         let part = workload.part.iter();
-        let of_part = part.flat_map(|it| of_operator(around, workload, it));
-        let beside_others = affinity(&workload.pod)
-            .ok()
-            .flatten()
-            .filter(|_| around.members() > 1);
-        return of_part.chain(beside_others).collect();
+        let of_part = part.flat_map(|it| of_operator(workload, it));
+        let beside_others = affinity(&workload.pod).ok().flatten();
+        return of_part
+            .chain(beside_others)
+            .filter(|_| around.members() > 1)
+            .collect();
     }
     workload.object.states(Fact::Running, || {
         let mut all = vec![
@@ -36,22 +36,11 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
 }
 
 /// Returns the doubts about the fields that an operator copies from a part of its custom resource into the pods.
-fn of_operator(around: &Around<'_>, workload: &Workload<'_>, part: &Node<'_>) -> Vec<Statement> {
-    let applied = around.applied;
-    let resource = Object::at(applied, applied.created.source(workload.position));
-    resource.states(Fact::Running, || {
-        let mut all = Vec::new();
-        let pods = ["affinity", "template.pod", "podTemplate.spec"].map(|it| part.dig(it).ok());
-        for pod in pods
-            .iter()
-            .flatten()
-            .chain([part])
-            .filter(|_| around.members() > 1)
-        {
-            all.extend(tolerations(pod).ok().flatten());
-        }
-        Ok(all)
-    })
+fn of_operator(workload: &Workload<'_>, part: &Node<'_>) -> Vec<Statement> {
+    let pods = ["affinity", "template.pod", "podTemplate.spec"].map(|it| part.dig(it).ok());
+    let pods = pods.iter().flatten().chain([part]);
+    let doubts = pods.filter_map(|pod| tolerations(pod).ok()?);
+    doubts.map(|doubt| workload.written.has(doubt)).collect()
 }
 
 fn gates(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
@@ -102,12 +91,8 @@ fn misnamed(around: &Around<'_>, workload: &Workload<'_>) -> Result<Option<State
                 "the pods need the {kind} {name}, but the input has only {}",
                 similar.name()
             );
-            let statement = Statement::doubt(
-                "misnamed-object",
-                Fact::Running,
-                reason,
-                "correct the name, or add the object",
-            );
+            let settle = "correct the name, or add the object";
+            let statement = Statement::doubt("misnamed-object", Fact::Running, reason, settle);
             return Ok(Some(statement.at(field.path())));
         }
     }
@@ -121,13 +106,8 @@ fn finalizer(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
         .items_at("spec.template.metadata.finalizers")?;
     Ok(all.first().map(|finalizer| {
         let reason = "a pod is replaced only after a controller has removed its finalizer";
-        Statement::doubt(
-            "pod-finalizer",
-            Fact::Rejoins,
-            reason,
-            "remove it, unless such a controller runs",
-        )
-        .at(finalizer.path())
+        let settle = "remove it, unless such a controller runs";
+        Statement::doubt("pod-finalizer", Fact::Rejoins, reason, settle).at(finalizer.path())
     }))
 }
 
@@ -136,13 +116,8 @@ fn affinity(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
         pod.items_at("affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution")?;
     Ok(terms.first().map(|term| {
         let reason = "members run only beside other pods, whose places the manifests do not show";
-        Statement::doubt(
-            "pod-affinity",
-            Fact::Running,
-            reason,
-            "make the podAffinity preferred",
-        )
-        .at(term.path())
+        let settle = "make the podAffinity preferred";
+        Statement::doubt("pod-affinity", Fact::Running, reason, settle).at(term.path())
     }))
 }
 
@@ -172,17 +147,14 @@ fn names(workload: &Workload<'_>) -> Result<Option<Statement>, FieldError> {
     };
     if !uses_cluster {
         let reason = "with this dnsPolicy, the pods do not ask the DNS of the cluster for the names of members";
+
         let right = if is_on_node {
             "ClusterFirstWithHostNet"
         } else {
             "ClusterFirst"
         };
-        let statement = Statement::doubt(
-            "other-dns",
-            Fact::OneCluster,
-            reason,
-            format!("set dnsPolicy to {right}"),
-        );
+        let settle = format!("set dnsPolicy to {right}");
+        let statement = Statement::doubt("other-dns", Fact::OneCluster, reason, settle);
         return Ok(Some(statement.at(policy.path())));
     }
 
@@ -219,7 +191,7 @@ fn tolerations(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
             )
         } else if is_timed {
             (
-                "after tolerationSeconds, the taint removes the pods without asking the budget",
+                "after tolerationSeconds, the taint removes the pods without asking the PDB",
                 "remove tolerationSeconds",
             )
         } else {
@@ -243,15 +215,11 @@ fn low_priority(
     let class = class.filter(|class| class.node.int32_at("value").is_ok_and(|it| it < Some(0)));
     Ok(class.map(|class| {
         let reason = format!(
-            "{} is below the default, so other pods can preempt members against the budget",
+            "{} is below the default, so other pods can preempt members against the PDB",
             class.spoken()
         );
-        let statement = Statement::doubt(
-            "low-priority",
-            Fact::Evicted,
-            reason,
-            "use a higher priority",
-        );
+        let settle = "use a higher priority";
+        let statement = Statement::doubt("low-priority", Fact::Evicted, reason, settle);
         statement
             .during(&[Disruption::Drain, Disruption::NodeFails])
             .at(name.path())

@@ -3,19 +3,14 @@
 use policy::fact::{Fact, Statement};
 use workload::{FieldError, Node};
 
-use crate::map::around::objects::{Around, Object, Workload};
+use crate::map::around::objects::{Around, Workload};
 use crate::map::around::{requested, resources};
 
-pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
+pub(super) fn statements(_: &Around<'_>, workload: &Workload<'_>) -> Vec<Statement> {
     if workload.created.is_some() {
-        let resource = Object::at(
-            around.applied,
-            around.applied.created.source(workload.position),
-        );
         let server = workload.part.as_ref().and_then(requested::server);
-        return resource.states(Fact::Running, || {
-            Ok(server.and_then(|it| above_the_limit(&it)))
-        });
+        let doubt = server.and_then(|it| above_the_limit(&it));
+        return Vec::from_iter(doubt.map(|it| workload.written.has(it)));
     }
     workload.object.states(Fact::Running, || {
         let all = [
@@ -40,13 +35,8 @@ fn other_strategy(set: &Node<'_>) -> Result<Option<Statement>, FieldError> {
         let reason = format!(
             "the API server may refuse the update strategy {name}, or stop all members at once"
         );
-        Statement::doubt(
-            "update-strategy",
-            Fact::Running,
-            reason,
-            "use RollingUpdate",
-        )
-        .at(field.path())
+        let settle = "use RollingUpdate";
+        Statement::doubt("update-strategy", Fact::Running, reason, settle).at(field.path())
     }))
 }
 
@@ -165,12 +155,8 @@ fn no_node(pod: &Node<'_>) -> Result<Option<Statement>, FieldError> {
         return Ok(None);
     }
     let reason = "the node affinity contradicts the nodeSelector, so no node fits";
-    let statement = Statement::doubt(
-        "no-node",
-        Fact::Running,
-        reason,
-        "correct the choice of nodes",
-    );
+    let settle = "correct the choice of nodes";
+    let statement = Statement::doubt("no-node", Fact::Running, reason, settle);
     Ok(Some(statement.at(pod.path().field("nodeSelector"))))
 }
 
@@ -182,11 +168,7 @@ fn above_the_limit(server: &Node<'_>) -> Option<Statement> {
     let reason = format!(
         "the request for {resource} is above its limit, so the API server may refuse the pods"
     );
-    let statement = Statement::doubt(
-        "refused-resources",
-        Fact::Running,
-        reason,
-        "raise the limit",
-    );
+    let settle = "raise the limit";
+    let statement = Statement::doubt("refused-resources", Fact::Running, reason, settle);
     Some(statement.at(server.path().field("resources")))
 }

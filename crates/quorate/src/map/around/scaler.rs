@@ -49,8 +49,6 @@ fn shrinks(autoscaler: &Object<'_>, workload: &Workload<'_>) -> Option<Statement
         let reason = format!("{} can remove members", autoscaler.spoken());
         let settle = format!("set minReplicas to {}", workload.replicas);
         let statement = Statement::doubt("autoscaler", Fact::Running, reason, settle);
-        statement
-            .in_object(Some(autoscaler.identity.clone()))
-            .at(spec.path())
+        autoscaler.has(statement.at(spec.path()))
     })
 }

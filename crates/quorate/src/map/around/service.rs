@@ -23,18 +23,10 @@ pub(super) fn statements(around: &Around<'_>, workload: &Workload<'_>) -> Vec<St
     let of_service = |service: &Object<'_>| {
         // A Service that cannot be read is not known to be meant for this system.
         let (fault, settle) = doubt(around, workload, service, &services).ok()??;
-        let statement = Statement::doubt(
-            "wrong-service",
-            Fact::OneCluster,
-            format!("{} {fault}", service.spoken()),
-            settle,
-        );
-        let statement = statement.during(&[Disruption::Always]);
-        Some(
-            statement
-                .in_object(Some(service.identity.clone()))
-                .at(service.node.path().field("spec")),
-        )
+        let reason = format!("{} {fault}", service.spoken());
+        let statement = Statement::doubt("wrong-service", Fact::OneCluster, reason, settle)
+            .during(&[Disruption::Always]);
+        Some(service.has(statement.at(service.node.path().field("spec"))))
     };
     services.iter().filter_map(of_service).collect()
 }
@@ -199,20 +191,12 @@ fn is_served(port: &Node<'_>, workload: &Workload<'_>) -> bool {
 ///
 /// Pods can get more labels while they run, such as that of the leader. This takes an operator or an account of their own.
 fn may_select(selector: &Selector, workload: &Workload<'_>) -> bool {
-    let has_account = !matches!(
-        workload.pod.text_at("serviceAccountName"),
-        Ok("" | "default")
-    );
-    let has_operator = workload.created.is_some()
-        || workload
-            .object
-            .node
-            .value_at("metadata.ownerReferences")
-            .is_some();
+    let owners = workload.object.node.value_at("metadata.ownerReferences");
+    let gets_labels = workload.has_account() || workload.created.is_some() || owners.is_some();
 
     let mut labels = workload.labels.clone();
     for requirement in selector.requirements() {
-        if (has_account || has_operator) && labels.value(&requirement.key).is_none() {
+        if gets_labels && labels.value(&requirement.key).is_none() {
             labels.set_perhaps(&requirement.key);
         }
     }

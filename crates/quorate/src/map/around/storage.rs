@@ -61,12 +61,8 @@ pub(super) fn zones(around: &Around<'_>, workload: &Workload<'_>) -> Option<i64>
 /// Returns the classes in the input that the claims of a workload name or get by default.
 fn classes<'a>(around: &Around<'a>, workload: &Workload<'a>) -> Vec<Object<'a>> {
     let mut claims = requested::claims(workload);
-    for volume in workload.pod.items_at("volumes").unwrap_or_default() {
-        let name = volume
-            .text_at("persistentVolumeClaim.claimName")
-            .unwrap_or_default();
-        let claim = around.find("v1", "PersistentVolumeClaim", workload.namespace, name);
-        claims.extend(claim.and_then(|claim| Some(Claim::of_spec(&claim.node.get("spec").ok()?))));
+    for claim in around.named_claims(workload) {
+        claims.extend(claim.node.get("spec").map(|spec| Claim::of_spec(&spec)));
     }
 
     let is_used = |class: &Object<'_>| {
@@ -147,18 +143,13 @@ fn bound_at_once(around: &Around<'_>, class: &Object<'_>) -> Result<Option<State
 fn delayed_writes(class: &Object<'_>) -> Result<Option<Statement>, FieldError> {
     let options = class.node.get("mountOptions")?;
     let is_harmful = |option: &&str| ["nobarrier", "barrier=0", "ro"].contains(option);
-    Ok(options
-        .strings()?
-        .into_iter()
-        .find(is_harmful)
-        .map(|option| {
-            let reason = format!(
-                "{} mounts volumes with {option}, so writes may not reach the disk",
-                class.spoken()
-            );
-            Statement::doubt("mount-option", Fact::Data, reason, "remove the option")
-                .at(options.path())
-        }))
+    let Some(option) = options.strings()?.into_iter().find(is_harmful) else {
+        return Ok(None);
+    };
+    let class = class.spoken();
+    let reason = format!("{class} mounts volumes with {option}, so writes may not reach the disk");
+    let statement = Statement::doubt("mount-option", Fact::Data, reason, "remove the option");
+    Ok(Some(statement.at(options.path())))
 }
 
 /// Returns that the only copies of several volumes may be on one node, wherever their pods run.

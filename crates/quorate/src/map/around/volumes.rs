@@ -56,12 +56,8 @@ fn doubt(workload: &Workload<'_>, volumes: &[&Object<'_>]) -> Option<Statement> 
             "the input has volumes for only {} of {members} members",
             volumes.len()
         );
-        Statement::doubt(
-            "few-volumes",
-            Fact::Running,
-            reason,
-            "add a PersistentVolume for each member",
-        )
+        let settle = "add a PersistentVolume for each member";
+        Statement::doubt("few-volumes", Fact::Running, reason, settle)
     } else if members > 1 && volumes.iter().any(|it| is_anywhere(&it)) {
         let reason =
             "a volume is a hostPath without nodeAffinity, so a pod on another node finds it empty";
@@ -70,29 +66,17 @@ fn doubt(workload: &Workload<'_>, volumes: &[&Object<'_>]) -> Option<Statement> 
         count("hostname").filter(|nodes| *nodes < volumes.len().min(members))
     {
         let reason = format!("the volumes of {members} members are on fewer nodes, namely {nodes}");
-        Statement::doubt(
-            "volumes-on-few-nodes",
-            Fact::Running,
-            reason,
-            "put the volume of each member on a node of its own",
-        )
+        let settle = "put the volume of each member on a node of its own";
+        Statement::doubt("volumes-on-few-nodes", Fact::Running, reason, settle)
     } else {
         let zones = count("/zone").filter(|zones| *zones < volumes.len().min(members).min(3))?;
         let reason = format!(
             "the volumes of {members} members are in fewer than three zones, namely {zones}"
         );
-        Statement::doubt(
-            "volumes-in-few-zones",
-            Fact::PerZone,
-            reason,
-            "put the volumes into three zones",
-        )
+        let settle = "put the volumes into three zones";
+        Statement::doubt("volumes-in-few-zones", Fact::PerZone, reason, settle)
     };
-    Some(
-        statement
-            .in_object(Some(first.identity.clone()))
-            .at(first.node.path().field("spec")),
-    )
+    Some(first.has(statement.at(first.node.path().field("spec"))))
 }
 
 /// Returns the only value that the node affinity of a volume allows for a label with this ending.

@@ -1,7 +1,5 @@
 //! Looks for evidence that the members form one system.
 
-use std::collections::BTreeSet;
-
 use policy::cluster::STATEFUL_SETS;
 use policy::{Fact, Review, Statement};
 use workload::catalogue::{Setting, System, topic};
@@ -35,7 +33,7 @@ pub(super) fn doubts(server: &Server<'_, '_>) -> Result<Vec<Statement>, FieldErr
     let replicas = server.review.object.int32_at("spec.replicas")?.unwrap_or(1);
     let mut doubts = Vec::from_iter(expects_more_members(server));
     if replicas > 1 {
-        doubts.extend(short_list(system, traces, server.set, replicas));
+        doubts.extend(short_list(server, replicas));
         doubts.extend(one_identity(system, traces));
     }
     Ok(doubts)
@@ -155,32 +153,17 @@ fn names_pods(traces: &Traces<'_, '_>, set: &str) -> Option<Statement> {
 }
 
 /// Returns the doubt if a list that must have all members lacks one. A script may complete it, so this is no finding.
-fn short_list(
-    system: &System,
-    traces: &Traces<'_, '_>,
-    set: &str,
-    replicas: i32,
-) -> Option<Statement> {
-    let prefix = format!("{set}-");
-    let is_complete = |trace: &Trace<'_>| {
-        let rests = trace.found.value.split(&prefix).skip(1);
-        let ordinals =
-            rests.filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_digit()).next());
-        let ordinals: BTreeSet<_> = ordinals.filter(|ordinal| !ordinal.is_empty()).collect();
-        trace.found.value.contains('$')
-            || usize::try_from(replicas).is_ok_and(|replicas| ordinals.len() >= replicas)
+fn short_list(server: &Server<'_, '_>, replicas: i32) -> Option<Statement> {
+    let is_complete = |Trace { found, .. }: &Trace<'_>| {
+        found.value.contains('$') || server.pods_in(&found.value) >= replicas.into()
     };
-    let lists = traces.values(system.joining().lists);
+    let lists = server.traces.values(server.system.joining().lists);
     let list = lists.first().filter(|_| !lists.iter().any(is_complete))?;
 
     let name = list.found.name.name();
     let reason = format!("{name} does not name all {replicas} pods");
-    let statement = Statement::doubt(
-        "short-list",
-        Fact::OneCluster,
-        reason,
-        format!("name each pod in {name}"),
-    );
+    let settle = format!("name each pod in {name}");
+    let statement = Statement::doubt("short-list", Fact::OneCluster, reason, settle);
     Some(statement.at_place(&list.found.place))
 }
 
@@ -194,11 +177,7 @@ fn one_identity(system: &System, traces: &Traces<'_, '_>) -> Option<Statement> {
 
     let name = first.name.name();
     let reason = format!("{name} seems to be the same for all members");
-    let statement = Statement::doubt(
-        "shared-identity",
-        Fact::OneCluster,
-        reason,
-        format!("take {name} from the name of the pod"),
-    );
+    let settle = format!("take {name} from the name of the pod");
+    let statement = Statement::doubt("shared-identity", Fact::OneCluster, reason, settle);
     is_shared.then(|| statement.at_place(&first.place))
 }

@@ -64,12 +64,8 @@ fn changes_with_pod(server: &Server<'_, '_>) -> Option<Statement> {
         "the identity or a directory of a member has {}, which can change with each pod",
         field(variable)
     );
-    let doubt = Statement::doubt(
-        "changing-identity",
-        Fact::Rejoins,
-        reason,
-        "use metadata.name",
-    );
+    let settle = "use metadata.name";
+    let doubt = Statement::doubt("changing-identity", Fact::Rejoins, reason, settle);
     Some(doubt.during(&[Disruption::Always]).at(variable.node.path()))
 }
 

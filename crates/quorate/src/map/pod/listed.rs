@@ -1,7 +1,5 @@
 //! The harmful settings and commands that the catalogue lists for a system, as `[[doubt]]` and `[[fault]]`.
 
-use std::collections::BTreeSet;
-
 use policy::cluster::STATEFUL_SETS;
 use policy::{Fact, Statement};
 use serde_json::Value;
@@ -96,14 +94,5 @@ fn in_setup(server: &Server<'_, '_>, doubt: &Doubt) -> Option<Statement> {
 /// Returns whether a command names fewer pods than the system has, and computes no further ones.
 fn lacks_pods(server: &Server<'_, '_>, step: &Step<'_>) -> bool {
     let command = step.words.join(" ");
-    let rests = command
-        .split(&format!("{}-", server.set))
-        .skip(1)
-        .collect::<Vec<_>>();
-    let ordinals = rests
-        .iter()
-        .filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_digit()).next());
-    let ordinals: BTreeSet<&str> = ordinals.filter(|ordinal| !ordinal.is_empty()).collect();
-    !command.contains(['$', '+'])
-        && i64::try_from(ordinals.len()).is_ok_and(|named| named < server.members)
+    !command.contains(['$', '+']) && server.pods_in(&command) < server.members
 }

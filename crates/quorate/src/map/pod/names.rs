@@ -138,12 +138,8 @@ fn no_service(server: &Server<'_, '_>, setting: &str, host: &Host) -> Option<Sta
             let reason = format!(
                 "the names in {setting} need the Service {service}, which is not in the input"
             );
-            Statement::doubt(
-                "missing-service",
-                Fact::OneCluster,
-                reason,
-                "add the headless Service",
-            )
+            let settle = "add the headless Service";
+            Statement::doubt("missing-service", Fact::OneCluster, reason, settle)
         },
     )
 }

@@ -1,5 +1,7 @@
 //! A container that runs a system of the catalogue.
 
+use std::collections::BTreeSet;
+
 use policy::Review;
 use workload::catalogue::{Setting, System};
 use workload::launch::{Launch, Trace, Traces};
@@ -51,6 +53,15 @@ impl<'s, 'a> Server<'s, 'a> {
         // Each flag is a setting of its own, but a variable can replace a key.
         let groups = names.chunk_by(|name, _| !matches!(name, Setting::Flag(_)));
         groups.flat_map(|names| self.traces.values(names)).collect()
+    }
+
+    /// Returns how many pods of its workload a text names.
+    pub(super) fn pods_in(&self, text: &str) -> i64 {
+        let prefix = format!("{}-", self.set);
+        let rests = text.split(&prefix).skip(1);
+        let ordinals = rests.filter_map(|rest| rest.split(|it: char| !it.is_ascii_digit()).next());
+        let ordinals: BTreeSet<_> = ordinals.filter(|ordinal| !ordinal.is_empty()).collect();
+        i64::try_from(ordinals.len()).unwrap_or(i64::MAX)
     }
 
     /// Returns whether the namespace has this object.

@@ -156,7 +156,8 @@ impl Goal {
             is_example: false,
             members,
         };
-        let created = operators::create(&goal.value, &[]).unwrap_or_default();
+        let created =
+            operators::create(&goal.value, &operators::Neighbours::default()).unwrap_or_default();
         if let Some(advice) = created.iter().find_map(|created| created.advice(code)) {
             // The advice of an operator gives each member a zone of its own.
             if most > 1 || advice.edits.is_empty() || advice.is_in_parent {
