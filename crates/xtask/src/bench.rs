@@ -143,8 +143,7 @@ impl Bench {
         };
         let growth = self.ratio(&pools(1000)?, &pools(100)?)?;
         let what = "CPU of `check` of a Kafka with 1000 node pools, against 100";
-        // The model of each pool reads all other pools.
-        table.row(what, Ok(growth), "x", Some(55.0));
+        table.row(what, Ok(growth), "x", Some(LINEAR));
 
         let one = self.quorate("check", &self.manifests("one", 1, 1)?);
         let seconds = median(10 * self.runs, || one.wall_time())?;
