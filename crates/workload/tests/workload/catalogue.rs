@@ -213,7 +213,7 @@ fn the_statics_are_the_file() {
         assert!(std::ptr::eq(system(&row.id).unwrap(), built));
         let patterns: Vec<_> = row.rule.iter().flat_map(|rule| &rule.images).collect();
         let built_patterns = built.rules.iter().flat_map(|rule| rule.images);
-        assert_eq!(Vec::from_iter(built_patterns), patterns);
+        assert_eq!(built_patterns.collect::<Vec<_>>(), patterns);
         let advised = built.health().liveness.as_ref().map(|it| it.advised);
         assert_eq!(advised, row.liveness.as_ref().map(|it| it.advised));
         assert_eq!(built.membership.len(), row.membership.len());
@@ -669,7 +669,7 @@ fn a_container_names_its_data_directories() {
         ("etcd", "--data-dir=data", None),
         ("cockroachdb", "--store=type=mem,size=1G", None),
     ] {
-        let container = json!({ "args": Vec::from_iter(args.split(' ')), "env": env });
+        let container = json!({ "args": args.split(' ').collect::<Vec<_>>(), "env": env });
         let expected = expected.map(|(path, divided)| vec![(path.to_owned(), true, divided)]);
         assert_eq!(directories(id, container), expected, "{args}");
     }

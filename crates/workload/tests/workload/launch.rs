@@ -237,7 +237,7 @@ fn an_init_container_counts_if_it_can_write_to_a_shared_volume() {
 #[test]
 fn a_limit_gives_a_reason() {
     let mount = |path: String| json!({ "name": "files", "mountPath": path });
-    let mounts = |count| Vec::from_iter((0..count).map(|it| mount(format!("/{it}"))));
+    let mounts = |count| (0..count).map(|it| mount(format!("/{it}"))).collect();
     for (mounts, expected) in [
         (mounts(8), "default: srvr"),
         (mounts(9), "more sources of configuration"),
