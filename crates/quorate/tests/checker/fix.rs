@@ -162,9 +162,11 @@ fn the_map_advises_no_spreading_that_leaves_members_pending() {
 
         let map = printed(folder.path(), &["map"]);
         assert!(map.contains(advice), "{size}: {map}");
+        // Two zones suffice for the resource, so its advice stays, under the condition that there are zones.
+        let conditional = "if the cluster has 3 zones or more, spread the members";
         assert_eq!(
             map.contains("minDomains"),
-            advice.contains("minDomains"),
+            advice.contains("minDomains") || (manifests == resource && map.contains(conditional)),
             "{size}: {map}"
         );
     }
