@@ -75,7 +75,7 @@ fn get(av: &str, kind: &str, namespace: Option<&str>, name: &str) -> Result<Valu
 fn names(list: &Value) -> Vec<&str> {
     let items = list["items"].as_array().unwrap().iter();
     items
-        .flat_map(|it| it["metadata"]["name"].as_str())
+        .filter_map(|it| it["metadata"]["name"].as_str())
         .collect()
 }
 

@@ -1,7 +1,5 @@
 //! Runs `cargo xtask generate`, here and in a small workspace with one policy.
 
-#![expect(clippy::unwrap_used, reason = "this is how a test fails")]
-
 use std::fs;
 
 use serde_json::{Value, json};
