@@ -6,6 +6,6 @@ pub(crate) mod deployment;
 mod equal;
 pub(crate) mod gate;
 mod overlays;
-mod rounds;
+pub(crate) mod rounds;
 pub(crate) mod rows;
 pub(crate) mod values;

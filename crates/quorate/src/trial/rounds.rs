@@ -14,10 +14,10 @@ use crate::trial::deployment::namespace;
 type Key<'a> = (&'a str, &'a str, Option<&'a str>);
 
 /// For each object of a system, the name of that system; `None` if it belongs to several.
-pub(super) struct Owners<'a>(HashMap<Key<'a>, Option<&'a str>>);
+pub(crate) struct Owners<'a>(HashMap<Key<'a>, Option<&'a str>>);
 
 impl<'a> Owners<'a> {
-    pub(super) fn of(systems: &'a [System]) -> Self {
+    pub(crate) fn of(systems: &'a [System]) -> Self {
         let mut owners = HashMap::default();
         for system in systems {
             let name = Some(system.name.as_str());
@@ -72,7 +72,7 @@ impl<'a> Owners<'a> {
 
     /// Returns the name of the only system or workload that a change to an object concerns. It misses selectors that match the pods of
     /// another system only after the change.
-    pub(super) fn affected<'b>(&'b self, object: &'b ObjectRef) -> Option<&'b str> {
+    pub(crate) fn affected<'b>(&'b self, object: &'b ObjectRef) -> Option<&'b str> {
         let owners: &HashMap<Key<'b>, Option<&'b str>> = &self.0;
         match owners.get(&key(object)) {
             Some(owner) => *owner,

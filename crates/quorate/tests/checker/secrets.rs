@@ -145,8 +145,7 @@ fn no_report_quotes_commands_variables_or_configuration() {
         .iter()
         .flat_map(|name| files(&corpus::root().join("test-data").join(name)));
     let mut objects = Vec::new();
-    // Always a sample: for each fix that it refuses, `fix` checks the whole input several times.
-    for (number, case) in cases.enumerate().step_by(12) {
+    for (number, case) in cases.enumerate().step_by(corpus::sample_step(12)) {
         let text = manifests(&case);
         for mut object in manifest::parse("", text.as_bytes())
             .documents

@@ -1,6 +1,6 @@
 //! Makes fixes in memory, and keeps those after which a new check is better.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -14,6 +14,7 @@ use crate::model::report::Report;
 use crate::model::system::{Status, System};
 use crate::output::fix::files::{Fixes, fixes_by};
 use crate::trial::gate::real;
+use crate::trial::rounds::Owners;
 
 /// The most times that a fix may need further fixes. For example, a third member needs a budget.
 const FOLLOW_UPS: usize = 4;
@@ -77,7 +78,8 @@ enum Attempt {
     Better(Files, Box<Report>),
     /// These findings are still there.
     Useless(Vec<Key>),
-    Harmful(String),
+    /// What is worse than before, by the name of the system that it is about.
+    Harmful(BTreeMap<Option<String>, String>),
 }
 
 impl Fixer<'_> {
@@ -86,50 +88,35 @@ impl Fixer<'_> {
     /// # Errors
     /// The error of a check.
     pub fn run(&self, mut report: Report) -> Result<CheckedFixes> {
-        let (mut files, mut refused) = (Files::new(), HashMap::new());
-        // A check is the cost, so all fixes are tried together. After harm, ever fewer are, until one is to blame.
-        let mut most = usize::MAX;
+        let (mut files, mut search) = (Files::new(), Search::default());
         loop {
-            let open = report
-                .diagnostics
-                .iter()
-                .filter(|it| (self.is_wanted)(it) && !refused.contains_key(&key(it)));
+            let owners = Owners::of(&report.systems);
+            let open = report.diagnostics.iter();
+            let open = open.filter(|it| (self.is_wanted)(it) && search.refusal(it).is_none());
             let fixes = self.fixes(&files, open);
-            let batch: Vec<_> = fixes
-                .files
-                .iter()
-                .flat_map(|file| &file.findings)
-                .copied()
-                .take(most)
-                .collect();
+            let batch = search.batch(&fixes, &owners);
             if batch.is_empty() {
-                let own = |it: &Diagnostic| Some((it.clone(), refused.get(&key(it)).cloned()?));
-                let left = fixes
-                    .left
-                    .into_iter()
-                    .map(|(it, reason)| (it.clone(), reason));
-                let left = left
-                    .chain(report.diagnostics.iter().filter_map(own))
-                    .collect();
+                let refused = report.diagnostics.iter();
+                let refused = refused.filter_map(|it| Some((it, search.refusal(it)?.clone())));
+                let left = fixes.left.into_iter().chain(refused);
                 return Ok(CheckedFixes {
                     files,
-                    left,
+                    left: left.map(|(it, reason)| (it.clone(), reason)).collect(),
                     report,
                 });
             }
 
             match self.attempt(files.clone(), &report, &batch)? {
                 Attempt::Better(changed, after) => {
-                    (files, report, most) = (changed, *after, most.saturating_mul(2));
+                    (files, report) = (changed, *after);
+                    search.most = search.most.map(|most| most.saturating_mul(2));
                 }
                 Attempt::Useless(keys) => {
-                    let reason = "the finding is still there after the change".to_owned();
-                    refused.extend(keys.into_iter().map(|key| (key, reason.clone())));
+                    let reason = "the finding is still there after the change";
+                    let reasons = keys.into_iter().map(|key| (key, reason.to_owned()));
+                    search.refused.extend(reasons);
                 }
-                Attempt::Harmful(_) if batch.len() > 1 => most = batch.len() / 2,
-                Attempt::Harmful(harm) => {
-                    refused.insert(key(batch[0]), format!("after the change, {harm}"));
-                }
+                Attempt::Harmful(harms) => search.narrow(&batch, &owners, harms),
             }
         }
     }
@@ -160,14 +147,14 @@ impl Fixer<'_> {
                 .map(|(path, file)| (path.clone(), Arc::clone(&file.new)));
             let after = unsaved::with(&texts.collect(), self.check)?;
             if let Some(harm) = loss(before, &after) {
-                return Ok(Attempt::Harmful(harm));
+                return Ok(Attempt::Harmful([(None, harm)].into()));
             }
 
             let now = counts(&after);
             let is_new =
                 |finding: &&Diagnostic| keys(finding).any(|key| now.get(&key) > known.get(&key));
             let new: Vec<_> = after.diagnostics.iter().filter(is_new).collect();
-            let Some(first) = new.first() else {
+            if new.is_empty() {
                 let mut kept: Vec<Key> = batch.iter().map(|finding| key(finding)).collect();
                 kept.retain(|key| now.get(key) >= known.get(key));
                 return Ok(if kept.is_empty() {
@@ -175,20 +162,81 @@ impl Fixer<'_> {
                 } else {
                     Attempt::Useless(kept)
                 });
-            };
+            }
 
             let fixes = self.fixes(&files, new.iter().copied());
             if fixes.files.is_empty() || round == FOLLOW_UPS {
-                let harm = format!(
-                    "{} has the finding {}: {}",
-                    first.object.spoken(),
-                    first.code,
-                    first.message
-                );
-                return Ok(Attempt::Harmful(harm));
+                let owners = Owners::of(&after.systems);
+                let harm = |it: &&Diagnostic| {
+                    let (object, system) = (it.object.spoken(), owners.affected(it.judged()));
+                    let harm = format!("{object} has the finding {}: {}", it.code, it.message);
+                    (system.map(str::to_owned), harm)
+                };
+                // Of several findings of a system, the first counts.
+                return Ok(Attempt::Harmful(new.iter().rev().map(harm).collect()));
             }
             add(&mut files, fixes);
             round += 1;
+        }
+    }
+}
+
+/// The search for the fixes that do harm. A check is the cost, so each tries as many fixes as possible.
+#[derive(Default)]
+struct Search {
+    /// The fixes that are useless or harmful, each with the reason.
+    refused: HashMap<Key, String>,
+    /// The fixes after which their own system was worse. The fix of another system can still prove to be the cause.
+    suspected: HashMap<Key, String>,
+    /// The systems that were worse after several fixes, and now get one at a time.
+    harmed: HashSet<String>,
+    /// The most fixes for one check, after harm that no system explains.
+    most: Option<usize>,
+}
+
+impl Search {
+    fn refusal(&self, finding: &Diagnostic) -> Option<&String> {
+        let key = key(finding);
+        self.refused.get(&key).or(self.suspected.get(&key))
+    }
+
+    /// Returns the findings whose fixes the next check tries.
+    fn batch<'f>(&self, fixes: &Fixes<'f>, owners: &Owners<'_>) -> Vec<&'f Diagnostic> {
+        let mut taken = HashSet::new();
+        let all = fixes.files.iter().flat_map(|file| &file.findings).copied();
+        let batch = all.filter(|it| match owners.affected(it.judged()) {
+            Some(system) if self.harmed.contains(system) => taken.insert(system),
+            _ => true,
+        });
+        batch.take(self.most.unwrap_or(usize::MAX)).collect()
+    }
+
+    /// Makes the next batch smaller, or leaves out a fix that is to blame.
+    fn narrow(
+        &mut self,
+        batch: &[&Diagnostic],
+        owners: &Owners<'_>,
+        harms: BTreeMap<Option<String>, String>,
+    ) {
+        let reason = |harm: &str| format!("after the change, {harm}");
+        if let ([culprit], Some(harm)) = (batch, harms.values().next()) {
+            self.suspected.retain(|_, known| *known != reason(harm));
+            self.refused.insert(key(culprit), reason(harm));
+            return;
+        }
+
+        let mut is_explained = false;
+        for (system, harm) in harms.into_iter().filter_map(|it| Some((it.0?, it.1))) {
+            let is_own = |it: &&&Diagnostic| owners.affected(it.judged()) == Some(&system);
+            match batch.iter().filter(is_own).collect::<Vec<_>>()[..] {
+                [] => continue,
+                [suspect] => drop(self.suspected.insert(key(suspect), reason(&harm))),
+                _ => drop(self.harmed.insert(system)),
+            }
+            is_explained = true;
+        }
+        if !is_explained {
+            self.most = Some(batch.len() / 2);
         }
     }
 }
