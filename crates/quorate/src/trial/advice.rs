@@ -159,7 +159,14 @@ fn try_some<'a>(
         }
     }
     find_documents(deployments, owners, plans);
-    try_plans(deployments, owners, plans, Mode::Together);
+
+    // With a further member, a rule that keeps them apart needs a further node.
+    let together = try_plans(deployments, owners, plans, Mode::Together);
+    for (plan, outcome) in plans.iter_mut().zip(together) {
+        if plan.result.needs != Needs::default() && !plan.changes.is_empty() {
+            plan.result.needs = plan.result.needs.max(outcome.needs);
+        }
+    }
 }
 
 /// Returns a plan for each finding that has edits.
