@@ -388,6 +388,7 @@ pub(crate) struct Index {
     misses: Named<Arc<Budget>>,
     /// The selectors of budgets that cannot be read otherwise. Such a budget may be right as soon as it is corrected.
     unreadable: Vec<Selector>,
+    readable: Vec<Arc<Budget>>,
 }
 
 /// The workloads that a budget is for.
@@ -428,6 +429,7 @@ impl Index {
                 .filter(|_| budgets.len() < all_budgets.len())
                 .filter_map(|budget| selector_of_unreadable(&Node::root(budget)))
                 .collect(),
+            readable: budgets.clone(),
         };
         for set in &sets {
             index.sets.get_or_add(&set.members.name, || Arc::clone(set));
@@ -565,6 +567,12 @@ impl Index {
         self.unreadable
             .iter()
             .any(|selector| set.members.count(selector) != (0, 0))
+    }
+
+    /// Returns whether a budget may select pods with these labels.
+    pub(crate) fn has_budget_for(&self, labels: &Labels) -> bool {
+        let mut budgets = self.readable.iter();
+        budgets.any(|budget| budget.selector.matches(labels) != Answer::No)
     }
 
     /// Returns the ensemble of `set`.

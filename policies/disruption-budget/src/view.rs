@@ -5,8 +5,8 @@ use std::sync::Arc;
 use policy::cluster::{DISRUPTION_BUDGETS, STATEFUL_SETS};
 use policy::settings::Action;
 use policy::{Finding, Level, ObjectRef, Problem, Quorum, Review, Words};
-use workload::Path;
 use workload::edit::Edit;
+use workload::{Path, member};
 
 use crate::DisruptionBudget;
 use crate::advice::{Members, Remedy, RightLimit};
@@ -81,12 +81,12 @@ impl View<'_> {
         })
     }
 
-    /// Returns whether the request changes the labels of the pods. Neither they nor the selector of their budget can change first
-    /// without a moment in which the two do not match.
+    /// Returns whether a budget selects the pods only with their old labels. Neither these nor its selector can change first without a
+    /// moment in which the two do not match.
     pub(crate) fn relabels(&self) -> bool {
-        let labels = "spec.template.metadata.labels";
         let old = self.review.old.filter(|_| self.review.is_one_of_a_change());
-        old.is_some_and(|old| old.value_at(labels) != self.review.object.value_at(labels))
+        let old = old.and_then(|old| member::Members::read(&old).ok());
+        old.is_some_and(|old| self.index.has_budget_for(&old.labels))
     }
 
     /// Returns the level of findings about an object that may still be created.
