@@ -180,7 +180,8 @@ fn secrets_in(layers: &[Kustomization]) -> Secrets {
     for layer in layers {
         secrets.add_object(layer.value());
         for file in layer.files() {
-            let text = unsaved::read_to_string(file).unwrap_or_default();
+            let bytes = unsaved::read(file).unwrap_or_default();
+            let text = String::from_utf8_lossy(&bytes);
             let objects = json::all(&text);
             if objects.iter().all(|object| object.get("kind").is_none()) {
                 secrets.add_text(&text);

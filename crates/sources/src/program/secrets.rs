@@ -84,9 +84,12 @@ impl Secrets {
             // Go escapes a text as JSON does.
             let escaped = Value::from(text).to_string();
             let forms = [text, &escaped[1..escaped.len() - 1]];
+            // If YAML or a template reads a password as its own syntax, the error has only a part of it.
+            let has_syntax = !text.contains(' ') && text.contains(['*', '&', '!', '{']);
+            let parts = text.split(|letter: char| !letter.is_alphanumeric());
+            let forms = forms.into_iter().chain(parts.filter(|_| has_syntax));
             let is_secret = |form: &&str| form.len() >= SHORTEST && !OWN_WORDS.contains(form);
-            self.0
-                .extend(forms.into_iter().filter(is_secret).map(str::to_owned));
+            self.0.extend(forms.filter(is_secret).map(str::to_owned));
         }
     }
 
@@ -110,6 +113,12 @@ impl Secrets {
                 }
             }
             error = rest + &error[copied..];
+        }
+        // kustomize also prints a line that is no UTF-8 as the numbers of its bytes.
+        if let Some((start, _)) = error.split_once("line [")
+            && error.contains("invalid utf8")
+        {
+            error = format!("{start}a line is not UTF-8");
         }
         Quote::addresses(&error).into()
     }

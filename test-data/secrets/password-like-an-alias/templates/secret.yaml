@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: Secret
+metadata: { name: own }
+stringData:
+  password: {{ .Values.password }}

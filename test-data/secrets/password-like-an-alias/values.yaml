@@ -1,0 +1,1 @@
+password: "*Zq7Pw9xK2mVb4RtY"

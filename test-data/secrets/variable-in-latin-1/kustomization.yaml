@@ -1,0 +1,1 @@
+secretGenerator: [{ name: own, envs: [db.env] }]
