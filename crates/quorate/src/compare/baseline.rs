@@ -87,7 +87,16 @@ impl Baseline {
     /// The file cannot be read, or is no baseline.
     pub fn read(file: &Path) -> Result<Self> {
         let bytes = fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
+        // An editor may have added a byte order mark, or saved it as UTF-16.
+        let decoded = |error| {
+            let parsed = manifest::parse("", &bytes);
+            match parsed.documents.first() {
+                Some(document) => serde_json::from_str(document.place().source().text()),
+                None => Err(error),
+            }
+        };
         let baseline: Self = serde_json::from_slice(&bytes)
+            .or_else(decoded)
             .with_context(|| format!("{} is no baseline", file.display()))?;
         let folder = folder(file);
         Ok(baseline.map(|path| absolute(&folder.join(path))))

@@ -1039,7 +1039,7 @@ fn files_without_a_kubernetes_object_are_skipped_in_folders() {
         (code, problems(&report)),
         (
             2,
-            vec![". no file in this folder holds a Kubernetes object".to_owned()]
+            vec![". no file in this directory holds a Kubernetes object".to_owned()]
         )
     );
     let notes = report["notes"].as_array().unwrap();
@@ -1640,6 +1640,27 @@ fn a_finding_of_one_overlay_hides_none_of_another() {
                 && !told.contains("kustomization dev"),
             "{told}"
         );
+    }
+}
+
+#[test]
+fn a_baseline_is_read_in_the_encodings_of_windows() {
+    let folder = folder(&[("zk.yaml", members(4).as_bytes())]);
+    let file = folder.path().join("old.json");
+    quorate(
+        folder.path(),
+        &["check", "--write-baseline", "old.json", "zk.yaml"],
+    );
+    let text = format!("\u{feff}{}", fs::read_to_string(&file).unwrap());
+
+    let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [text.into_bytes(), utf16] {
+        fs::write(&file, bytes).unwrap();
+        let (code, _) = quorate(
+            folder.path(),
+            &["check", "--baseline", "old.json", "zk.yaml"],
+        );
+        assert_eq!(code, 0);
     }
 }
 
