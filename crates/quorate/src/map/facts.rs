@@ -1,6 +1,7 @@
 //! The evidence about one system, sorted by the disruptions that it is about.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use policy::Disruption::{
     self, Always, Drain, FullRestart, NodeFails, PodReplaced, Update, ZoneFails,
@@ -18,7 +19,7 @@ use crate::model::survival::{DISRUPTIONS, Survival};
 #[derive(Debug, Clone)]
 pub(super) struct Facts {
     shape: Shape,
-    rows: [(Disruption, Vec<Evidence>); DISRUPTIONS.len()],
+    rows: [(Disruption, Vec<Arc<Evidence>>); DISRUPTIONS.len()],
 }
 
 impl Facts {
@@ -31,16 +32,17 @@ impl Facts {
     }
 
     /// Adds evidence to the rows that `concerns` chooses.
-    pub(super) fn add(&mut self, evidence: &Evidence, concerns: impl Fn(Disruption) -> bool) {
+    pub(super) fn add(&mut self, evidence: Evidence, concerns: impl Fn(Disruption) -> bool) {
+        let evidence = Arc::new(evidence);
         for (disruption, all) in &mut self.rows {
             // The workloads of a system mostly say the same.
-            let is_same = |known: &Evidence| {
+            let is_same = |known: &Arc<Evidence>| {
                 (known.fact, known.effect) == (evidence.fact, evidence.effect)
                     && (known.number, &known.source) == (evidence.number, &evidence.source)
                     && known.reason == evidence.reason
             };
             if concerns(*disruption) && !all.iter().any(is_same) {
-                all.push(evidence.clone());
+                all.push(Arc::clone(&evidence));
             }
         }
     }
@@ -55,11 +57,12 @@ impl Facts {
             votes: self.shape.votes || evidence.effect > Effect::NotKnown,
             ..self.shape
         };
-        self.add(&evidence, |disruption| match during {
+        let (fact, is_shown) = (evidence.fact, evidence.is_shown());
+        self.add(evidence, |disruption| match during {
             // Each row compares this number with that of the running members.
-            [] if evidence.fact == Fact::Tolerated && evidence.is_shown() => true,
-            [] => shape.needs(disruption).contains(&evidence.fact),
-            _ if evidence.is_shown() => during.contains(&disruption),
+            [] if fact == Fact::Tolerated && is_shown => true,
+            [] => shape.needs(disruption).contains(&fact),
+            _ if is_shown => during.contains(&disruption),
             _ => includes(during, disruption),
         });
     }
@@ -68,19 +71,19 @@ impl Facts {
     pub(super) fn replace(&mut self, disruption: Disruption, evidence: &Evidence) {
         for (_, all) in self.rows.iter_mut().filter(|row| row.0 == disruption) {
             all.retain(|known| known.fact != evidence.fact);
-            all.push(evidence.clone());
+            all.push(Arc::new(evidence.clone()));
         }
     }
 
     /// Returns the evidence of one row.
-    pub(super) fn of_row(&mut self, disruption: Disruption) -> &mut [Evidence] {
+    pub(super) fn of_row(&mut self, disruption: Disruption) -> &mut [Arc<Evidence>] {
         let row = self.rows.iter_mut().find(|row| row.0 == disruption);
         row.map_or(&mut [], |(_, all)| all)
     }
 
     /// Lets the word of the owner replace doubts, risks and worst cases. It does not replace what the manifests prove.
     pub(super) fn settle(&mut self, word: &Evidence) {
-        let gives_way = |known: &Evidence| match known.effect {
+        let gives_way = |known: &Arc<Evidence>| match known.effect {
             _ if known.fact != word.fact || known.source == Source::NotJudged => false,
             Effect::Survives => counts_losses(known.fact),
             effect => effect <= Effect::AtRisk,
@@ -89,7 +92,7 @@ impl Facts {
             let is_needed = self.shape.needs(*disruption).contains(&word.fact);
             if is_needed || all.iter().any(gives_way) {
                 all.retain(|known| !gives_way(known));
-                all.push(word.clone());
+                all.push(Arc::new(word.clone()));
             }
         }
     }
@@ -99,7 +102,7 @@ impl Facts {
         for (disruption, all) in &mut self.rows {
             let needs = self.shape.needs(*disruption).into_iter();
             let absent = needs.filter(|fact| all.iter().all(|known| known.fact != *fact));
-            let absent: Vec<Evidence> = absent.map(missing).collect();
+            let absent: Vec<_> = absent.map(missing).map(Arc::new).collect();
 
             // No word replaces a number.
             let is_accepted = |known: &Evidence| {
@@ -116,7 +119,7 @@ impl Facts {
             let facts: BTreeSet<Fact> = facts.collect();
 
             all.retain(|known| !is_accepted(known));
-            all.extend(facts.into_iter().map(|fact| entry.evidence(fact)));
+            all.extend(facts.into_iter().map(|fact| entry.evidence(fact).into()));
         }
     }
 

@@ -99,7 +99,7 @@ impl Gatherer<'_> {
     fn facts(&self, system: &System) -> Facts {
         let mut facts = Facts::new(Shape::of(system));
         if let Some(doubt) = self.unread(system) {
-            facts.add(&doubt, |_| true);
+            facts.add(doubt, |_| true);
         }
         if system.is_only_named() {
             return facts;
@@ -113,18 +113,18 @@ impl Gatherer<'_> {
                 let evidence =
                     causes::evidence(finding, disruption, copied.is_some(), may_be_cache);
                 if let Some(evidence) = evidence {
-                    facts.add(&evidence, |row| row == disruption);
+                    facts.add(evidence, |row| row == disruption);
                 }
             }
         }
 
         let statements = self.statements(system, copied.is_some());
         for gap in self.gaps(system, &statements) {
-            let shape = Shape::of(system);
-            facts.add(&gap, |row| shape.needs(row).contains(&gap.fact));
+            let (shape, fact) = (Shape::of(system), gap.fact);
+            facts.add(gap, |row| shape.needs(row).contains(&fact));
         }
         if let Some(copied) = copied {
-            facts.add(&copied, |row| {
+            facts.add(copied, |row| {
                 matches!(
                     row,
                     Disruption::PodReplaced | Disruption::Drain | Disruption::Update

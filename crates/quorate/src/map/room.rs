@@ -2,6 +2,8 @@
 //!
 //! A rule sees only the pod template, so its advice could leave members `Pending`. Findings have edits, and `trial` tries those.
 
+use std::sync::Arc;
+
 use policy::{Disruption, Fact};
 
 use crate::config::clusters::ClusterSize;
@@ -50,11 +52,12 @@ pub(super) fn fit_advice(
 }
 
 /// Returns the evidence that advises a rule about a fact. If the fact is refuted, its advice removes a rule instead.
-fn advising(evidence: &mut [Evidence], fact: Fact) -> impl Iterator<Item = &mut Evidence> {
-    evidence.iter_mut().filter(move |known| {
+fn advising(evidence: &mut [Arc<Evidence>], fact: Fact) -> impl Iterator<Item = &mut Evidence> {
+    let advising = evidence.iter_mut().filter(move |known| {
         known.fact == fact
             && known.source == Source::Manifests
             && known.effect < Effect::Fails
             && !known.advice.is_empty()
-    })
+    });
+    advising.map(Arc::make_mut)
 }

@@ -1,6 +1,7 @@
 //! Computes the result of one disruption from the evidence about a system, and from nothing else.
 
 use std::cmp::Reverse;
+use std::sync::Arc;
 
 use policy::Disruption::{
     self, Always, Drain, FullRestart, NodeFails, PodReplaced, Update, ZoneFails,
@@ -60,11 +61,15 @@ impl Shape {
 }
 
 /// Returns the result of a disruption: the worst that a piece of evidence, a missing fact, or the count of the members gives.
-pub(super) fn row(shape: Shape, disruption: Disruption, mut evidence: Vec<Evidence>) -> Survival {
+pub(super) fn row(
+    shape: Shape,
+    disruption: Disruption,
+    mut evidence: Vec<Arc<Evidence>>,
+) -> Survival {
     let needs = shape.needs(disruption);
     for fact in &needs {
         if !evidence.iter().any(|known| known.fact == *fact) {
-            evidence.push(missing(*fact));
+            evidence.push(Arc::new(missing(*fact)));
         }
     }
 
@@ -75,13 +80,13 @@ pub(super) fn row(shape: Shape, disruption: Disruption, mut evidence: Vec<Eviden
     evidence.sort_by_key(|known| known.fact);
 
     let doubts = evidence.iter().filter(|known| !known.is_shown());
-    let mut causes: Vec<&Evidence> = doubts.chain(&shortage).collect();
+    let mut causes: Vec<&Evidence> = doubts.map(Arc::as_ref).chain(&shortage).collect();
     causes.sort_by_key(|it| Reverse((it.effect, rank(&it.source), gravity(it))));
 
     let deciding = causes.first().copied().or_else(|| {
         let fact = *needs.last()?;
         let number = worst(&evidence, fact).map(|(known, _)| known);
-        number.or_else(|| evidence.iter().find(|known| known.fact == fact))
+        number.or_else(|| Some(&**evidence.iter().find(|known| known.fact == fact)?))
     });
     let deciding = deciding.cloned().unwrap_or_else(|| missing(Running));
     let outcome = deciding.effect.outcome();
@@ -139,7 +144,7 @@ pub(crate) fn gravity(doubt: &Evidence) -> u8 {
 }
 
 /// Returns the harm if the disruption can leave fewer members than a write needs. A number that is not known counts as the best one.
-fn shortage(shape: Shape, disruption: Disruption, evidence: &[Evidence]) -> Option<Evidence> {
+fn shortage(shape: Shape, disruption: Disruption, evidence: &[Arc<Evidence>]) -> Option<Evidence> {
     let (placed, running) = worst(evidence, Running)?;
     let members = shape.members.unwrap_or(running);
     let limit = worst(evidence, Tolerated);
@@ -235,7 +240,7 @@ pub(super) fn missing(fact: Fact) -> Evidence {
 }
 
 /// Adds to the advice about a doubt that the owner can settle it.
-fn offer_to_settle(doubt: &mut Evidence) {
+fn offer_to_settle(doubt: &mut Arc<Evidence>) {
     if doubt.effect != Effect::NotKnown || doubt.source == Source::NotJudged {
         return;
     }
@@ -252,7 +257,7 @@ fn offer_to_settle(doubt: &mut Evidence) {
         }
         _ => format!("accept it under facts in quorate.yaml, with doubt: {code}"),
     };
-    doubt.advice = match &*doubt.advice {
+    Arc::make_mut(doubt).advice = match &*doubt.advice {
         "" => format!("find it out, and {offer}"),
         advice => format!("{advice}; or {offer}"),
     };
@@ -296,7 +301,7 @@ mod tests {
     };
 
     /// Returns all facts that a row needs for five members, of which two may be missing.
-    fn sound(disruption: Disruption) -> Vec<Evidence> {
+    fn sound(disruption: Disruption) -> Vec<Arc<Evidence>> {
         let statement = |fact| match fact {
             Running => Statement::number(fact, 5, "five run"),
             Tolerated => Statement::number(fact, 2, "two may fail"),
@@ -305,13 +310,16 @@ mod tests {
         };
         let facts = SHAPE.needs(disruption).into_iter();
         facts
-            .map(|fact| Evidence::new(statement(fact), None))
+            .map(|fact| Evidence::new(statement(fact), None).into())
             .collect()
     }
 
     fn with(disruption: Disruption, more: &[Statement]) -> Effect {
         let mut evidence = sound(disruption);
-        evidence.extend(more.iter().map(|more| Evidence::new(more.clone(), None)));
+        evidence.extend(
+            more.iter()
+                .map(|more| Evidence::new(more.clone(), None).into()),
+        );
         row(SHAPE, disruption, evidence).effect
     }
 

@@ -1,6 +1,7 @@
 //! Computes the rows of a running cluster again, with the members that are ready today and their places.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use policy::{Disruption, Fact, Statement};
 
@@ -41,7 +42,7 @@ pub(crate) fn forget_budgets(systems: &mut [System]) {
             );
             let mut evidence = drain.evidence.clone();
             evidence.retain(|known| known.fact != Fact::Evicted);
-            evidence.push(Evidence::new(unknown, None));
+            evidence.push(Evidence::new(unknown, None).into());
             *drain = row(shape, Disruption::Drain, evidence);
         }
     }
@@ -110,7 +111,7 @@ fn add_to(system: &mut System, members: &Members<'_>, harmful: &[&str]) {
             source: Source::Today,
             ..Evidence::new(statement, None)
         });
-        let observed: Vec<Evidence> = observed.collect();
+        let observed: Vec<_> = observed.map(Arc::new).collect();
 
         // An observation replaces the worst case of its fact. Doubts about new pods stay.
         let is_replaced = |known: &Evidence| match known.fact {

@@ -41,10 +41,9 @@ pub(crate) fn align<'s>(
             .iter()
             .flat_map(|row| &row.evidence)
             .filter(|known| is_error(known));
-        let errors: Vec<Evidence> = errors.cloned().collect();
+        let errors: Vec<_> = errors.cloned().collect();
         for row in rows.iter_mut().filter(|row| row.outcome == Outcome::Fails) {
-            let mut proofs: Vec<&Evidence> =
-                row.evidence.iter().filter(|it| is_error(it)).collect();
+            let mut proofs: Vec<_> = row.evidence.iter().filter(|it| is_error(it)).collect();
             if proofs.is_empty() && row.cause.is_none() {
                 // Two members that vote survive no zone, for the same reason that they survive no node.
                 proofs.extend(errors.iter().find(|error| error.fact == row.fact));

@@ -1,5 +1,7 @@
 //! One piece of evidence about a fact of a system, with its file and line.
 
+use std::sync::Arc;
+
 use policy::fact::{Fact, State, Statement};
 use serde::{Serialize, Serializer};
 use sources::Place;
@@ -97,13 +99,13 @@ impl Evidence {
 
 /// Returns the evidence with the worst number for a fact, and that number.
 pub(crate) fn worst<'a>(
-    all: impl IntoIterator<Item = &'a Evidence>,
+    all: impl IntoIterator<Item = &'a Arc<Evidence>>,
     fact: Fact,
 ) -> Option<(&'a Evidence, i64)> {
     let numbers = all
         .into_iter()
         .filter(|evidence| evidence.fact == fact)
-        .filter_map(|evidence| Some((evidence, evidence.number?)));
+        .filter_map(|evidence| Some((&**evidence, evidence.number?)));
     let sign = if counts_losses(fact) { -1 } else { 1 };
     numbers.min_by_key(|(_, number)| sign * number)
 }

@@ -1,5 +1,7 @@
 //! A row of the map: the result of one disruption for one system.
 
+use std::sync::Arc;
+
 use policy::{Disruption, Fact};
 use serde::Serialize;
 use sources::Place;
@@ -32,8 +34,8 @@ pub struct Survival {
     pub findings: Vec<String>,
     /// The change that would decide a verdict that is unknown.
     pub settle: Option<String>,
-    /// The facts that it is computed from.
-    pub(crate) evidence: Vec<Evidence>,
+    /// The facts that it is computed from. The rows of a system share most of them.
+    pub(crate) evidence: Vec<Arc<Evidence>>,
     /// Whether `effect` and `reason` are about the pods of a running cluster as they are now.
     #[serde(skip)]
     pub(crate) is_today: bool,

@@ -178,7 +178,7 @@ impl System {
 
     /// Returns the most members that can run on one node, if that is known.
     pub(crate) fn most_on_a_node(&self) -> Option<i64> {
-        let is_doubt = |known: &Evidence| {
+        let is_doubt = |known: &Arc<Evidence>| {
             known.source == Source::NotJudged
                 || known.fact == Fact::PerNode && known.effect == Effect::NotKnown
         };
@@ -187,7 +187,7 @@ impl System {
     }
 
     /// Returns the evidence about the failure of a node that holds in general.
-    fn about_a_node(&self) -> impl Iterator<Item = &Evidence> {
+    fn about_a_node(&self) -> impl Iterator<Item = &Arc<Evidence>> {
         let row = self.disruptions.first().into_iter();
         row.flat_map(|row| &row.evidence)
             .filter(|known| known.source != Source::Today)
@@ -216,7 +216,7 @@ impl System {
             let is_same =
                 |other: &&Evidence| (&other.place, &other.reason) == (&known.place, &known.reason);
             if known.source == Source::Owner && !settled.iter().any(is_same) {
-                settled.push(known);
+                settled.push(&**known);
             }
         }
         settled

@@ -1,5 +1,7 @@
 //! Copies changed advice into the rows of the map.
 
+use std::sync::Arc;
+
 use foldhash::HashMap;
 
 use crate::model::report::Report;
@@ -31,7 +33,7 @@ pub(crate) fn update_advice(report: &mut Report, positions: &[usize]) {
                 }
                 for known in &mut row.evidence {
                     if known.finding() == Some(&name) && known.reason == finding.message {
-                        known.advice.clone_from(&finding.advice);
+                        Arc::make_mut(known).advice.clone_from(&finding.advice);
                     }
                 }
                 if row.settle.is_some() && row.reason == finding.message {

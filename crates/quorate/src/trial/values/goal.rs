@@ -267,7 +267,7 @@ fn row(system: &System, fact: Fact) -> Option<&Survival> {
     system.disruptions.iter().find(|row| row.disruption == loss)
 }
 
-fn about(system: &System, fact: Fact) -> impl Iterator<Item = &Evidence> {
+fn about(system: &System, fact: Fact) -> impl Iterator<Item = &Arc<Evidence>> {
     let evidence = row(system, fact).into_iter().flat_map(|row| &row.evidence);
     evidence.filter(move |known| known.fact == fact)
 }
@@ -275,7 +275,7 @@ fn about(system: &System, fact: Fact) -> impl Iterator<Item = &Evidence> {
 /// Returns the most members of a system that can be on one node or in one zone, if that is shown.
 pub(super) fn most_together(system: &System, fact: Fact) -> Option<i64> {
     let (_, most) = worst(about(system, fact), fact)?;
-    about(system, fact).all(Evidence::is_shown).then_some(most)
+    about(system, fact).all(|it| it.is_shown()).then_some(most)
 }
 
 /// Returns the advice of the map about the nodes or the zones of a system, unless it comes from a finding.

@@ -324,7 +324,8 @@ fn advise_rows(system: &mut System, fact: Fact, advice: &Advice) {
 
     for row in &mut system.disruptions {
         let of_fixes = row.fixes.iter_mut().map(|fix| &mut fix.advice);
-        let of_evidence = row.evidence.iter_mut().map(|known| &mut known.advice);
+        let of_evidence = row.evidence.iter_mut().filter(|known| known.advice == old);
+        let of_evidence = of_evidence.map(|known| &mut Arc::make_mut(known).advice);
         for text in of_fixes
             .chain(of_evidence)
             .chain(&mut row.settle)

@@ -126,7 +126,11 @@ impl RowView {
             result: row.words(),
             reason: safe(&row.reason),
             finding_id,
-            evidence: row.evidence.iter().map(EvidenceView::new).collect(),
+            evidence: row
+                .evidence
+                .iter()
+                .map(|it| EvidenceView::new(it))
+                .collect(),
         }
     }
 }
