@@ -125,8 +125,11 @@ reproducible: modules ## build the modules again in another folder with another 
 	$(call say,building the modules once more from nothing)
 	@$(XTASK) reproducible $(ARGS)
 
-bench: build ## measure the checker that cargo install builds, as ratios from one run, and the size of the modules
+# KUBEWARDEN_MODULES is a folder with probes.wasm and user-group-psp.wasm of Kubewarden.
+bench: build ## measure the checker that cargo install builds and the modules, as ratios from one run
 	@$(XTASK) bench $(ARGS)
+	@if [ -z "$(KUBEWARDEN_MODULES)" ]; then echo '| time of the modules | not measured: set KUBEWARDEN_MODULES | |'; \
+	else cargo build $(CARGO_NATIVE) --quiet --example race && $(TARGET)/quick/examples/race $(MODULES) "$(KUBEWARDEN_MODULES)"; fi
 
 # The programs of a control plane are in the folder QUORATE_CLUSTER_BIN, policy-server and kwctl are POLICY_SERVER and KWCTL, or all on PATH.
 # ARGS="--part never" or ARGS="--only TEXT" tries a part.

@@ -67,7 +67,9 @@ pub async fn play(programs: &Programs, plane: &Plane) -> Result<Tally> {
         .buffer_unordered(AT_ONCE)
         .try_collect::<()>()
         .await?;
+    let began = Instant::now();
     server.start().await?;
+    println!("the policy server is ready after {:.1?}", began.elapsed());
     let mut configurations: Vec<Value> = resources
         .iter()
         .map(|(_, resource)| hooks::configuration(resource, &server.endpoint))
@@ -83,6 +85,9 @@ pub async fn play(programs: &Programs, plane: &Plane) -> Result<Tally> {
     while let Some((time, judged)) = asked.next().await {
         tally.times.push(time);
         tally.failures.extend(judged.err());
+    }
+    if let Some(memory) = server.peak_memory() {
+        println!("its peak memory is {memory}");
     }
     Ok(tally)
 }

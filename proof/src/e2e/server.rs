@@ -146,6 +146,14 @@ impl Server {
         }
     }
 
+    /// Returns the most memory that the server has used, such as `61000 kB`. Only Linux says it.
+    pub fn peak_memory(&self) -> Option<String> {
+        let process = self.running.as_ref()?.id()?;
+        let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+        let size = status.lines().find_map(|it| it.strip_prefix("VmHWM:"))?;
+        Some(size.trim().to_owned())
+    }
+
     /// Ends the server. [`Server::start`] starts it again.
     pub async fn stop(&mut self) -> Result<()> {
         if let Some(mut child) = self.running.take() {
