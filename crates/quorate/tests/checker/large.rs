@@ -3,10 +3,12 @@
 
 use std::path::PathBuf;
 
-use quorate::input::{Content, Input};
+use quorate::input::find;
 use quorate::report::json;
-use quorate::{Checker, Config, Report};
+use quorate::{Checker, Config};
 use serde_json::Value;
+
+use crate::support::folder;
 
 /// A ZooKeeper whose members may share a node. Its budget fits only three members.
 fn zookeeper(name: &str, namespace: &str, replicas: usize) -> String {
@@ -39,18 +41,12 @@ provisioner: example.com/disk
 allowedTopologies: [{ matchLabelExpressions: [{ key: topology.kubernetes.io/zone, values: [a] }] }]
 ";
 
-fn map(checker: &Checker, text: String) -> Report {
-    checker.check(&[Input {
-        name: "a.yaml".to_owned(),
-        content: Content::Text((text + CLASS).into_bytes()),
-        folder: None,
-    }])
-}
-
-/// Returns the advice and the rows of a report, without places.
-fn answers(report: &Report) -> Vec<String> {
+/// Returns the advice and the rows for some manifests, without places.
+fn answers(checker: &Checker, manifests: String) -> Vec<String> {
+    let folder = folder(&[("a.yaml", &(manifests + CLASS))]);
+    let report = checker.check(&find(&[folder.path().join("a.yaml")], false, &|_| false));
     let mut text = Vec::new();
-    json::write(report, false, &mut text).unwrap();
+    json::write(&report, false, &mut text).unwrap();
     let written: Value = serde_json::from_slice(&text).unwrap();
 
     let fields = ["code", "fixable", "object", "advice", "needs"];
@@ -88,15 +84,19 @@ fn each_namespace_gets_the_answers_that_it_gets_alone() {
     );
     let checker = Checker::mapping(&config.unwrap()).unwrap();
 
-    let mut together = answers(&map(&checker, (0..42).map(namespace).collect()));
+    let mut together = answers(&checker, (0..42).map(namespace).collect());
     let mut alone = (0..42)
-        .flat_map(|it| answers(&map(&checker, namespace(it))))
+        .flat_map(|it| answers(&checker, namespace(it)))
         .collect::<Vec<_>>();
     together.sort();
     alone.sort();
 
     assert_eq!(together, alone);
-    for text in ["even-members", "too-few-members", "StorageClass"] {
+    for text in [
+        "even-members\" false",
+        "too-few-members\" true",
+        "StorageClass",
+    ] {
         assert!(together.iter().any(|it| it.contains(text)), "{text}");
     }
 }

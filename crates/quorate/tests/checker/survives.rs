@@ -7,9 +7,12 @@
 use std::cell::LazyCell;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 use corpus::systems::{Change, changed};
+use jiff::civil::Date;
+use quorate::input::find;
+use quorate::report::{json, map};
+use quorate::{CONFIG_FILE, Checker, Config, Report};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -38,21 +41,19 @@ fn cases(folder: &str) -> Vec<PathBuf> {
     cases
 }
 
-/// Returns what `quorate` prints about a case.
-fn run(case: &Path, arguments: &[&str]) -> String {
-    let (folder, input) = if case.is_dir() {
-        (case, Path::new("."))
-    } else {
-        (case.parent().unwrap(), Path::new(case.file_name().unwrap()))
-    };
-    let output = Command::new(env!("CARGO_BIN_EXE_quorate"))
-        .args(arguments)
-        .arg(input)
-        .current_dir(folder)
-        .stdin(Stdio::null())
-        .output()
-        .unwrap();
-    String::from_utf8(output.stdout).unwrap()
+/// Returns the map and the check of a case. A case that is a folder has a configuration.
+fn reports(case: &Path) -> (Report, Report) {
+    let config = case
+        .is_dir()
+        .then(|| Config::read(&case.join(CONFIG_FILE)).unwrap());
+    let (config, paths) = (config.unwrap_or_default(), [case.to_owned()]);
+    let mut inputs = find(&paths, false, &|file| config.excludes(&[], file));
+    inputs.extend(config.releases(&paths));
+
+    let map = Checker::mapping(&config).unwrap().check(&inputs);
+    let mut check = Checker::configured(&config).unwrap().check(&inputs);
+    config.apply(&mut check, Date::MIN, true);
+    (map, check)
 }
 
 fn items<'a>(object: &'a Value, field: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
@@ -128,13 +129,18 @@ fn faults(case: &Path) -> Vec<String> {
     let text = fs::read_to_string(file).unwrap();
     let header = text.lines().map_while(|line| line.strip_prefix('#'));
 
-    let json = |command| -> Value {
-        serde_json::from_str(&run(case, &[command, "--format", "json"])).unwrap_or_default()
+    let json = |report: &Report| -> Value {
+        let mut text = Vec::new();
+        json::write(report, false, &mut text).unwrap();
+        serde_json::from_slice(&text).unwrap()
     };
-    let (map, check) = (json("map"), json("check"));
+    let reports = reports(case);
+    let (map, check) = (json(&reports.0), json(&reports.1));
     // Long lines of the report are wrapped.
     let printed = LazyCell::new(|| {
-        let printed = run(case, &["map", "-v"]);
+        let mut text = Vec::new();
+        map::write_with_evidence(&reports.0, false, &mut text).unwrap();
+        let printed = String::from_utf8(text).unwrap();
         printed.split_whitespace().collect::<Vec<_>>().join(" ")
     });
     let levels = |code: &str| -> Vec<&Value> {
