@@ -74,6 +74,8 @@ spec:
       - name: elasticsearch
         image: docker.elastic.co/elasticsearch/elasticsearch:8.5.1
         env:
+        - name: discovery.seed_hosts
+          value: search
         - name: ES_JAVA_OPTS
           value: -Xms1g -Xmx1g
         ports:

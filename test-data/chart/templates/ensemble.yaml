@@ -64,6 +64,8 @@ spec:
       - name: elasticsearch
         image: {{ .Values.image }}
         env:
+        - name: discovery.seed_hosts
+          value: {{ .Release.Name }}
         - name: ES_JAVA_OPTS
           value: -Xms{{ .Values.heap }} -Xmx{{ .Values.heap }}
         ports:
