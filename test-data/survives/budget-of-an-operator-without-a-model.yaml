@@ -1,6 +1,6 @@
 # An operator owns the budget, and loosens it when a node is cordoned. The user cannot change it.
 # no finding: blocks-drains
-# says: the budget belongs to Cache sessions
+# says: the PodDisruptionBudget belongs to Cache sessions
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: sessions}

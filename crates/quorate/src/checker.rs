@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
 use operators::codes::EXEMPTED;
-use policy::{Judge, Level, Namespace, SettingsError};
+use policy::{Entry, Judge, Level, Namespace, SettingsError};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use sources::{
@@ -113,26 +113,16 @@ impl Checker {
             && config
                 .settings_of(PLACEMENT)
                 .is_none_or(|own| own["zones"].is_null());
-        let configure = |entry: &policy::Entry| -> Result<_, SettingsError> {
-            let mut settings: Value = serde_json::from_str(entry.checker_settings)
-                .map_err(|error| SettingsError::new("", format!("{}: {error}", entry.name)))?;
+        let policies = policies(|entry| {
+            let mut settings = offline_settings(entry)?;
             if follows_zones && entry.name == PLACEMENT {
                 settings["zones"] = "warn".into();
             }
             settings[EXEMPT]["annotation"] = true.into();
-            settings["newErrors"] = "deny".into();
-            settings[policy::settings::PRESET] = json!(config.preset);
-            set_fields(
-                &mut settings,
-                config.settings_of(entry.name).unwrap_or(&Value::Null),
-            );
-            Ok((entry.name, (entry.configure)(&settings)?))
-        };
+            Ok(with_own(settings, config, entry))
+        })?;
         Ok(Self {
-            policies: builtin::POLICIES
-                .iter()
-                .map(configure)
-                .collect::<Result<_, _>>()?,
+            policies,
             scope: config.scope.unwrap_or_default(),
             finder: SystemFinder::new(config)?,
             render: Some(RenderOptions {
@@ -165,15 +155,8 @@ impl Checker {
     /// # Errors
     /// A policy refuses its settings.
     pub fn protecting(config: &Config) -> Result<Self, SettingsError> {
-        let configure = |entry: &policy::Entry| -> Result<_, SettingsError> {
-            let mut settings = json!({ policy::settings::PRESET: config.preset });
-            let own = config.settings_of(entry.name);
-            set_fields(&mut settings, own.unwrap_or(&Value::Null));
-            Ok((entry.name, (entry.configure)(&settings)?))
-        };
-        let policies = builtin::POLICIES.iter().map(configure);
         Ok(Self {
-            policies: policies.collect::<Result<_, _>>()?,
+            policies: policies(|entry| Ok(with_own(json!({}), config, entry)))?,
             protects: true,
             cluster_sizes: BTreeMap::new(),
             has_own_settings: true,
@@ -188,25 +171,15 @@ impl Checker {
     /// # Errors
     /// A policy refuses its settings.
     pub fn mapping(config: &Config) -> Result<Self, SettingsError> {
-        let configure = |entry: &policy::Entry| -> Result<_, SettingsError> {
-            let mut settings: Value = serde_json::from_str(entry.checker_settings)
-                .map_err(|error| SettingsError::new("", format!("{}: {error}", entry.name)))?;
-            settings["newErrors"] = "deny".into();
+        let policies = policies(|entry| {
+            let mut settings = offline_settings(entry)?;
             for key in systems::EVIDENCE {
-                let own = config
-                    .settings_of(entry.name)
-                    .and_then(|settings| settings.get(key));
-                set_fields(
-                    &mut settings,
-                    &own.map_or(Value::Null, |own| json!({ key: own })),
-                );
+                if let Some(own) = config.settings_of(entry.name).and_then(|own| own.get(key)) {
+                    set_fields(&mut settings, &json!({ key: own }));
+                }
             }
-            Ok((entry.name, (entry.configure)(&settings)?))
-        };
-        let policies = builtin::POLICIES
-            .iter()
-            .map(configure)
-            .collect::<Result<_, _>>()?;
+            Ok(settings)
+        })?;
         Ok(Self {
             policies,
             scope: Scope::All,
@@ -516,14 +489,7 @@ impl Checker {
                 .cluster_sizes
                 .keys()
                 .filter(|pattern| glob::matches(pattern, name.as_deref().unwrap_or_default()));
-            let facts = self
-                .mapper
-                .as_deref()
-                .unwrap_or(self)
-                .mapping
-                .iter()
-                .flatten()
-                .filter(|fact| fact.is_in(name.as_deref()));
+            let facts = self.settled(name.as_deref());
             sizes.count() + facts.count()
         };
         // Of equal ones, the last counts.
@@ -531,6 +497,13 @@ impl Checker {
             .into_iter()
             .max_by_key(matches)
             .flatten()
+    }
+
+    /// Returns the facts that the configuration declares for an environment.
+    fn settled(&self, name: Option<&str>) -> impl Iterator<Item = &SettledFact> {
+        let mapper = self.mapper.as_deref().unwrap_or(self);
+        let all = mapper.mapping.iter().flatten();
+        all.filter(move |fact| fact.is_in(name))
     }
 
     /// Returns the systems and the findings of one environment, with the map if it is wanted.
@@ -583,14 +556,7 @@ impl Checker {
         let mut report = joined(self.judge(applied, is_judged));
         small_cluster::remove_findings(size, self.follows_zones, &mut report);
 
-        let settled = self
-            .mapper
-            .as_deref()
-            .unwrap_or(self)
-            .mapping
-            .iter()
-            .flatten();
-        let settled = settled.filter(|fact| fact.is_in(name)).collect();
+        let settled = self.settled(name).collect();
         gather::add_rows(&mut report, applied, &gather::Configured { size, settled });
         report
     }
@@ -750,6 +716,31 @@ pub fn read_cluster_with_jobs(target: &Target) -> anyhow::Result<(Input, Vec<Not
     sources::read_cluster(target, operators::is_system, &more)
 }
 
+/// Returns all policies of this repository, each with the settings that a function returns for it.
+fn policies(
+    settings: impl Fn(&Entry) -> Result<Value, SettingsError>,
+) -> Result<Vec<(&'static str, Box<dyn Judge>)>, SettingsError> {
+    let configure = |entry: &Entry| Ok((entry.name, (entry.configure)(&settings(entry)?)?));
+    builtin::POLICIES.iter().map(configure).collect()
+}
+
+/// Returns the settings of a policy outside of a cluster.
+fn offline_settings(entry: &Entry) -> Result<Value, SettingsError> {
+    let mut settings: Value = serde_json::from_str(entry.checker_settings)
+        .map_err(|error| SettingsError::new("", format!("{}: {error}", entry.name)))?;
+    settings["newErrors"] = "deny".into();
+    Ok(settings)
+}
+
+/// Returns the settings of a policy with the preset and the settings of the configuration.
+fn with_own(mut settings: Value, config: &Config, entry: &Entry) -> Value {
+    settings[policy::settings::PRESET] = json!(config.preset);
+    if let Some(own) = config.settings_of(entry.name) {
+        set_fields(&mut settings, own);
+    }
+    settings
+}
+
 /// Returns the reports about the parts of an environment as one.
 fn joined(parts: Vec<Report>) -> Report {
     let mut report = Report::default();
@@ -811,7 +802,7 @@ fn folders_without_objects(inputs: &[Input], loaded: &[Loaded]) -> Vec<Problem> 
 
     let problem = |(folder, files): (&str, Vec<usize>)| Problem {
         place: Some(Place::whole(files[0], folder)),
-        message: "no file in this folder holds a Kubernetes object".to_owned(),
+        message: "no file in this directory holds a Kubernetes object".to_owned(),
     };
     folders.into_iter().map(problem).collect()
 }

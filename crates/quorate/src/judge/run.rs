@@ -302,7 +302,7 @@ impl PolicyRun<'_> {
                 Err(error) => report.problems.push(Problem {
                     place: Some(self.applied.objects[position].place("")),
                     message: format!(
-                        "{}: {} did not judge this: {error}",
+                        "{}: {} could not check this object: {error}",
                         self.applied.identities[position].spoken(),
                         policy.name()
                     ),

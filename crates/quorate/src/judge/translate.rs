@@ -214,7 +214,7 @@ pub(crate) fn owner(applied: &Applied, position: usize) -> Option<String> {
 /// Returns the advice about a budget that an operator has written.
 pub(crate) fn ask_owner(owner: &str) -> String {
     format!(
-        "the budget belongs to {owner}, so change it there; the operator undoes an edit of the budget itself"
+        "the PodDisruptionBudget belongs to {owner}, so change it there; the operator undoes an edit of the PDB itself"
     )
 }
 
@@ -245,9 +245,10 @@ fn beside_operator(applied: &Applied, mut finding: Finding, target: Option<usize
     {
         let resource = applied.identities[*source].spoken();
         finding.reason = format!(
-            "the budget selects pods of {resource}, for which the operator creates a PodDisruptionBudget, too"
+            "the PodDisruptionBudget selects pods of {resource}, for which the operator creates one, too"
         );
-        finding.advice = "delete this budget; the operator would create its own again".into();
+        finding.advice =
+            "delete this PodDisruptionBudget; the operator would create its own again".into();
         finding.level = Level::Error;
         if let Some(advice) = created.advice(OVERLAPPING_BUDGETS) {
             finding.advice.clone_from(&advice.text);

@@ -47,6 +47,13 @@ mod tests {
     use super::*;
 
     #[test]
+    fn kubernetes_reads_a_block_as_the_same_value() {
+        let value = json!({ "a": [{ "on": "yes", "b": [[1], []] }, "x: y\nz"], "c": { "d": {}, "e": null } });
+        let read = manifest::parse("", block(&value).as_bytes());
+        assert_eq!(read.documents[0].value, value);
+    }
+
+    #[test]
     fn only_words_with_another_meaning_get_quotes() {
         let value = json!({ "on": ["yes", "1_000", "0777", "", "1Gi", "a\nb\n", true] });
         assert_eq!(

@@ -298,7 +298,7 @@ fn the_owner_accepts_one_doubt_and_no_other() {
 
     let (report, mut text) = (mapped(&config, &slow), Vec::new());
     map::write(&report, false, &mut text).unwrap();
-    let line = "slow-failover is accepted (the sites are far apart)";
+    let line = "quorate.yaml: slow-failover is accepted (the sites are far apart)";
     assert_eq!(String::from_utf8(text).unwrap().matches(line).count(), 1);
     assert!(config.unused_facts(&report).is_empty());
     assert_eq!(

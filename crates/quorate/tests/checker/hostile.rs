@@ -92,7 +92,7 @@ fn a_folder_without_objects_is_a_problem_and_the_order_of_paths_does_not_matter(
     let (code, report) = check(folder.path(), &["values"]);
     assert_eq!(code, 2);
     assert!(
-        report.contains("no file in this folder holds a Kubernetes object"),
+        report.contains("no file in this directory holds a Kubernetes object"),
         "{report}"
     );
     assert_eq!(check(folder.path(), &["both"]).0, 1);

@@ -187,7 +187,11 @@ fn a_condition_without_a_value_only_matters_if_all_others_hold() {
         ))
     };
     for (other, code, text) in [
-        ("true", 2, "a did not judge this: its matchCondition who: "),
+        (
+            "true",
+            2,
+            "a could not check this object: its matchCondition who: ",
+        ),
         (
             "true' }], failurePolicy: Ignore, x: [{ a: '",
             0,

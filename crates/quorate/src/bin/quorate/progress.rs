@@ -29,7 +29,7 @@ pub(crate) fn show<T>(text: &(dyn Fn() -> String + Sync), work: impl FnOnce() ->
 pub(crate) fn words(done: usize, all: usize) -> String {
     match (done.checked_sub(all), all) {
         (None, 1) => "reading".to_owned(),
-        (None, _) => format!("reading: {done} of {all} files and folders"),
+        (None, _) => format!("reading: {done} of {all} files and directories"),
         (Some(0), _) => "checking".to_owned(),
         (Some(1), _) => "rendering and checking: 1 release or chart so far".to_owned(),
         (Some(rendered), _) => {
@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     fn a_terminal_shows_one_line_and_ends_empty() {
-        let first = "reading: 1 of 2 files and folders";
+        let first = "reading: 1 of 2 files and directories";
         let expected = format!("\r{first}\r{:33}\r{:33}\r", "checking", "");
         assert_eq!(shown(1300), [expected, String::new()]);
     }

@@ -20,7 +20,8 @@ use crate::output::fix::{text, yaml};
 use crate::trial::gate::{ENCRYPTED, is_encrypted, real};
 
 /// The reason why a file that is rendered stays as it is.
-const RENDERED: &str = "the object is rendered from a chart, or changed by its deployer";
+const RENDERED: &str =
+    "the object is rendered from a chart, or changed by a tool such as Flux or Argo CD";
 
 /// The changes to manifests.
 #[derive(Debug, Default)]

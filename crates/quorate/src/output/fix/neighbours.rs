@@ -22,7 +22,7 @@ pub fn withhold_new_objects(report: &mut Report, given: &[PathBuf]) {
         let folder = folders.entry(file.parent().map(Path::to_owned));
         if let Some(other) = folder.or_insert_with(|| search(finding, &file, &given)) {
             let reason = format!(
-                "{} may have such an object, and was not checked; give the folder",
+                "{} may have such an object, and was not checked; give the directory",
                 other.display()
             );
             finding.repair = Repair::Left(reason);

@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 use workload::Path;
-use workload::edit::{self, Edit, one_line_yaml};
+use workload::edit::{self, Edit};
 use workload::path::Segment;
 use workload::quote::Quote;
 
 use crate::model::diagnostic::Diagnostic;
 use crate::model::repair::items;
+use crate::model::yaml;
 use crate::output::report::screen::{GREEN, Screen};
 use crate::output::report::text::{groups, safe, safe_lines};
 
@@ -120,7 +121,7 @@ fn edits(finding: &Diagnostic) -> Option<String> {
     for edit in &finding.edits {
         let (above, below) = cut(edit.path());
         match edit {
-            Edit::Remove { path } => removals.push(safe(&format!("# without {path}"))),
+            Edit::Remove { path } => removals.push(safe(&format!("# remove {path}, if it is set"))),
             Edit::Set { value, .. } | Edit::Append { value, .. }
                 if !is_public(value, &finding.advice) =>
             {
@@ -158,35 +159,7 @@ fn cut(path: Path) -> (Path, Path) {
     (join(above), join(below))
 }
 
-/// Returns a value as block YAML. Unlike `yaml_serde`, it quotes `on` and `yes`, which Kubernetes reads as true.
+/// Returns a value as safe lines of block YAML.
 fn block(value: &Value) -> String {
-    let field = |(name, value): (&String, &Value)| {
-        let (name, inner) = (safe(&one_line_yaml(&json!(name))), block(value));
-        match value {
-            Value::Object(fields) if !fields.is_empty() => {
-                format!("{name}:\n  {}", inner.replace('\n', "\n  "))
-            }
-            Value::Array(items) if !items.is_empty() => format!("{name}:\n{inner}"),
-            _ => format!("{name}: {inner}"),
-        }
-    };
-    let item = |item: &Value| format!("- {}", block(item).replace('\n', "\n  "));
-    let lines: Vec<String> = match value {
-        Value::Object(fields) if !fields.is_empty() => fields.iter().map(field).collect(),
-        Value::Array(items) if !items.is_empty() => items.iter().map(item).collect(),
-        _ => vec![safe(&one_line_yaml(value))],
-    };
-    lines.join("\n")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn kubernetes_reads_a_block_as_the_same_value() {
-        let value = json!({ "a": [{ "on": "yes", "b": [[1], []] }, "x: y\nz"], "c": { "d": {}, "e": null } });
-        let read = manifest::parse("", block(&value).as_bytes());
-        assert_eq!(read.documents[0].value, value);
-    }
+    safe_lines(&yaml::block(value))
 }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::io::{self, Write};
 
-use policy::Disruption;
+use policy::{Disruption, Fact};
 use sources::Place;
 
 use crate::map::row::gravity;
@@ -245,9 +245,10 @@ pub(super) fn assumptions(systems: &[&System], names_all: bool) -> Vec<(String, 
         let assumed = system.assumes().into_iter();
         all.extend(assumed.map(|text| ("assumes", text.to_owned(), position)));
         all.extend(system.settled().into_iter().map(|word| {
-            let text = match &word.setting {
-                Some(_) => word.reason.clone(),
-                None => format!("{} ({})", fact(word), word.reason),
+            let text = match (word.fact, word.number) {
+                // An accepted doubt declares no fact.
+                (Fact::Running, None) => word.reason.clone(),
+                _ => format!("{} ({})", fact(word), word.reason),
             };
             ("declared in quorate.yaml", text, position)
         }));

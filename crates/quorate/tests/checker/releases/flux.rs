@@ -98,7 +98,7 @@ fn each_cluster_has_its_own_values() {
         .collect();
     assert!(
         !codes.contains(&&"no-budget".into()),
-        "the budget belongs to both: {codes:?}"
+        "the PodDisruptionBudget belongs to both: {codes:?}"
     );
 }
 
