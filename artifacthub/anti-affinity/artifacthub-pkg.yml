@@ -32,7 +32,7 @@ links:
   url: https://github.com/quorate/quorate
 install: |
   First [set `TOKIO_WORKER_THREADS=1`](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md#prepare-the-policy-server) on your policy server.
-  Without it, some look-ups hang until the request times out.
+  Without it, some lookups hang until the request times out.
 
   Then apply this manifest with `kubectl apply -f`.
   It expects the PolicyServer `default`, with the service account `policy-server` in the namespace `kubewarden`.
@@ -165,7 +165,7 @@ install: |
   To deny requests, [set `mode: protect` and `failurePolicy: Fail`](https://github.com/quorate/quorate/blob/v0.1.0/docs/protect.md).
   For [the strict preset](https://github.com/quorate/quorate/blob/v0.1.0/docs/settings.md#the-strict-preset), also add `preset: strict` to `settings`.
 
-  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for look-ups and does not exclude `kube-system`.
+  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for lookups and does not exclude `kube-system`.
   To install all policies of Quorate together, [use the Helm chart](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md).
 
   To inspect the policy before you install it:
@@ -432,4 +432,4 @@ annotations:
       - statefulsets/scale
       operations:
       - UPDATE
-digest: sha256:04d9e31600fad0e8c0e046da2e4d2987c212e7ba63c00547888463246de50377
+digest: sha256:d9ee0b4000ec576580a474617dbd3516727afe91bbda59736fc2ccf960a832c7

@@ -33,7 +33,7 @@ links:
   url: https://github.com/quorate/quorate
 install: |
   First [set `TOKIO_WORKER_THREADS=1`](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md#prepare-the-policy-server) on your policy server.
-  Without it, some look-ups hang until the request times out.
+  Without it, some lookups hang until the request times out.
 
   Then apply this manifest with `kubectl apply -f`.
   It expects the PolicyServer `default`, with the service account `policy-server` in the namespace `kubewarden`.
@@ -230,7 +230,7 @@ install: |
   To deny requests, [set `mode: protect` and `failurePolicy: Fail`](https://github.com/quorate/quorate/blob/v0.1.0/docs/protect.md).
   For [the strict preset](https://github.com/quorate/quorate/blob/v0.1.0/docs/settings.md#the-strict-preset), also add `preset: strict` to `settings`.
 
-  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for look-ups and does not exclude `kube-system`.
+  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for lookups and does not exclude `kube-system`.
   To install all policies of Quorate together, [use the Helm chart](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md).
 
   To inspect the policy before you install it:
@@ -523,4 +523,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:08bdff500dd4debf9b2c322199c4164315383fbbcafa8ed054346c31c5ce73ab
+digest: sha256:576a741df18bbcb3cc377dcec66f9c73a21f90e769c98a1fb1fc3142b605b0d0

@@ -25,7 +25,7 @@ links:
   url: https://github.com/quorate/quorate
 install: |
   First [set `TOKIO_WORKER_THREADS=1`](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md#prepare-the-policy-server) on your policy server.
-  Without it, some look-ups hang until the request times out.
+  Without it, some lookups hang until the request times out.
 
   Then apply this manifest with `kubectl apply -f`.
   It expects the PolicyServer `default`, with the service account `policy-server` in the namespace `kubewarden`.
@@ -203,7 +203,7 @@ install: |
   To deny requests, [set `mode: protect` and `failurePolicy: Fail`](https://github.com/quorate/quorate/blob/v0.1.0/docs/protect.md).
   For [the strict preset](https://github.com/quorate/quorate/blob/v0.1.0/docs/settings.md#the-strict-preset), also add `preset: strict` to `settings`.
 
-  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for look-ups and does not exclude `kube-system`.
+  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for lookups and does not exclude `kube-system`.
   To install all policies of Quorate together, [use the Helm chart](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md).
 
   To inspect the policy before you install it:
@@ -633,4 +633,4 @@ annotations:
       - pods/ephemeralcontainers
       operations:
       - UPDATE
-digest: sha256:ca7f547b06cb5bc8d7dcbe878a3ff5c30cd3e823700e97d426c53509d697e0d4
+digest: sha256:18e86a5abdf58f44e2b89809b86a8815bc869b31c7da4e4f35f31b7cf76530e7

@@ -31,7 +31,7 @@ links:
   url: https://github.com/quorate/quorate
 install: |
   First [set `TOKIO_WORKER_THREADS=1`](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md#prepare-the-policy-server) on your policy server.
-  Without it, some look-ups hang until the request times out.
+  Without it, some lookups hang until the request times out.
 
   Then apply this manifest with `kubectl apply -f`.
   It expects the PolicyServer `default`, with the service account `policy-server` in the namespace `kubewarden`.
@@ -183,7 +183,7 @@ install: |
   To deny requests, [set `mode: protect` and `failurePolicy: Fail`](https://github.com/quorate/quorate/blob/v0.1.0/docs/protect.md).
   For [the strict preset](https://github.com/quorate/quorate/blob/v0.1.0/docs/settings.md#the-strict-preset), also add `preset: strict` to `settings`.
 
-  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for look-ups and does not exclude `kube-system`.
+  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for lookups and does not exclude `kube-system`.
   To install all policies of Quorate together, [use the Helm chart](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md).
 
   To inspect the policy before you install it:
@@ -483,4 +483,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:cca57388c76554c486cae18596f0a51ce79a718901d66333f1c20fa3ef332f71
+digest: sha256:4047719482ab92586d08df07f8665238b7d8ab88dc0eda4bb2c9f7ce0da07150

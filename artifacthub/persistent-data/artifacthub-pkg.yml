@@ -34,7 +34,7 @@ links:
   url: https://github.com/quorate/quorate
 install: |
   First [set `TOKIO_WORKER_THREADS=1`](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md#prepare-the-policy-server) on your policy server.
-  Without it, some look-ups hang until the request times out.
+  Without it, some lookups hang until the request times out.
 
   Then apply this manifest with `kubectl apply -f`.
   It expects the PolicyServer `default`, with the service account `policy-server` in the namespace `kubewarden`.
@@ -193,7 +193,7 @@ install: |
   To deny requests, [set `mode: protect` and `failurePolicy: Fail`](https://github.com/quorate/quorate/blob/v0.1.0/docs/protect.md).
   For [the strict preset](https://github.com/quorate/quorate/blob/v0.1.0/docs/settings.md#the-strict-preset), also add `preset: strict` to `settings`.
 
-  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for look-ups and does not exclude `kube-system`.
+  Prefer this manifest to the output of `kwctl scaffold manifest`, which has no time limit for lookups and does not exclude `kube-system`.
   To install all policies of Quorate together, [use the Helm chart](https://github.com/quorate/quorate/blob/v0.1.0/docs/install.md).
 
   To inspect the policy before you install it:
@@ -442,4 +442,4 @@ annotations:
       operations:
       - CREATE
       - UPDATE
-digest: sha256:770d8878741fe22f8d8a5d5bfae891eb2ac2bf8737843cb0a269673449352b8a
+digest: sha256:714d401352711691a079ccb6076f3b8115ca7795a305a645a7a6410e23c1a64d

@@ -182,7 +182,7 @@ fn secrets_in(layers: &[Kustomization]) -> Secrets {
         for file in layer.files() {
             let bytes = unsaved::read(file).unwrap_or_default();
             let text = String::from_utf8_lossy(&bytes);
-            let objects = json::all(&text);
+            let objects = json::all(&*text);
             if objects.iter().all(|object| object.get("kind").is_none()) {
                 secrets.add_text(&text);
             }
