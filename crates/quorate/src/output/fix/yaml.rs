@@ -39,6 +39,9 @@ pub(crate) fn change(text: &str, edits: &[Edit]) -> Result<String, String> {
     }
     if !ends_in_line {
         changed.truncate(changed.trim_end_matches('\n').len());
+    } else if !changed.ends_with('\n') {
+        // A block scalar at the end takes the line break with it.
+        changed.push('\n');
     }
     if windows {
         changed = changed.replace('\n', "\r\n");
@@ -444,6 +447,12 @@ mod tests {
         )
         .unwrap();
         assert!(with_more.starts_with(SET), "{with_more}");
+    }
+
+    #[test]
+    fn the_last_line_keeps_its_end() {
+        let edit = Edit::set(Path::fields("a"), "new");
+        check("a: |-\n  old\n", edit, "|-\n  old", "new");
     }
 
     #[test]
