@@ -120,7 +120,7 @@ pub(crate) fn run_helm(
     if !network::is_denied(&helm) && schema::points_outside(&chart) {
         arguments.push("--skip-schema-validation".into());
     }
-    let secrets = || values_in(more);
+    let secrets = || values_in(&[more, &[chart.join("values.yaml").into()]].concat());
     let output = match run(&helm, &arguments, scratch.path(), &secrets) {
         // The schemas of some charts refer to others in the network.
         Err(error) if error.contains("schema") && error.contains("failing loading") => {

@@ -104,7 +104,7 @@ mod tests {
     #[test]
     fn a_terminal_shows_one_line_and_ends_empty() {
         let first = "reading: 1 of 2 files and directories";
-        let expected = format!("\r{first}\r{:33}\r{:33}\r", "checking", "");
+        let expected = format!("\r{first}\r{:37}\r{:37}\r", "checking", "");
         assert_eq!(shown(1300), [expected, String::new()]);
     }
 
