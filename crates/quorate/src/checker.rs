@@ -51,13 +51,15 @@ const PLACEMENT: &str = "anti-affinity";
 /// The number of objects that a thread judges together.
 const BATCH: usize = 48;
 
+type NamedPolicy = (&'static str, Box<dyn Judge>);
+
 /// Judges manifests by policies.
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is independent of the others"
 )]
 pub struct Checker {
-    policies: Vec<(&'static str, Box<dyn Judge>)>,
+    policies: Vec<NamedPolicy>,
     scope: Scope,
     finder: SystemFinder,
     /// `None` if kustomizations and charts are not rendered.
@@ -719,7 +721,7 @@ pub fn read_cluster_with_jobs(target: &Target) -> anyhow::Result<(Input, Vec<Not
 /// Returns all policies of this repository, each with the settings that a function returns for it.
 fn policies(
     settings: impl Fn(&Entry) -> Result<Value, SettingsError>,
-) -> Result<Vec<(&'static str, Box<dyn Judge>)>, SettingsError> {
+) -> Result<Vec<NamedPolicy>, SettingsError> {
     let configure = |entry: &Entry| Ok((entry.name, (entry.configure)(&settings(entry)?)?));
     builtin::POLICIES.iter().map(configure).collect()
 }
