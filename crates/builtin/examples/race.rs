@@ -4,7 +4,8 @@
 //! race OUR_MODULES THEIR_MODULES
 //! ```
 //!
-//! All run in the same interpreter, so the ratio follows the number of instructions. The program fails if one exceeds its limit.
+//! All run in the same interpreter, where function calls cost more than in the policy server. The program fails if a ratio
+//! exceeds its limit.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -25,8 +26,8 @@ fn main() -> Result<()> {
     let users = json!({ "run_as_user": { "rule": "MustRunAsNonRoot" } });
 
     for (policy, other, settings, limit) in [
-        ("probes", "probes", probes, 9.0),
-        ("non-root", "user-group-psp", users, 9.0),
+        ("probes", "probes", probes, 7.0),
+        ("non-root", "user-group-psp", users, 1.5),
     ] {
         let file = corpus::root().join("test-data/demo/timed.yaml");
         let case = Case::read(policy, &file)?;

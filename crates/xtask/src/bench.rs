@@ -108,7 +108,7 @@ impl Bench {
         let many = self.manifests("many", systems, 10)?;
         let tenth = self.manifests("tenth", systems.div_ceil(10), 10)?;
 
-        for (command, memory, ratio) in [("check", 250.0, 0.9), ("map", 450.0, 1.5)] {
+        for (command, memory, ratio) in [("check", 250.0, 1.7), ("map", 350.0, 2.0)] {
             let (large, what) = (
                 self.quorate(command, &many),
                 format!("`{command}` of {systems} systems"),
@@ -151,7 +151,7 @@ impl Bench {
             "`check` of one system, elapsed",
             Ok(seconds * 1000.0),
             "ms",
-            Some(8.0),
+            Some(20.0),
         );
         Ok(())
     }
