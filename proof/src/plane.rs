@@ -166,8 +166,6 @@ impl Processes {
         // The programs get an interrupt from the keyboard only through us. More memory saves time for garbage
         // collection.
         command.process_group(0).env("GOGC", "400");
-        // With an older etcd, the API server refuses watches that begin with a list. kwok would see new pods only when it retries.
-        command.env("KUBE_FEATURE_WatchListClient", "false");
         self.children.push((
             name,
             command
