@@ -12,7 +12,7 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// * Without masks, everything is kept. `apiVersion`, `kind` and `metadata` are always kept.
 pub(crate) type Masks = Vec<String>;
 
-/// Returns the masked fields of an object, in its effective namespace. That is empty for cluster-wide kinds.
+/// Returns the masked fields of an object, in its effective namespace. The namespace is empty for cluster-wide kinds.
 pub(crate) fn shown(
     mut object: Map<String, Value>,
     namespace: &str,

@@ -78,7 +78,7 @@ enum Attempt {
     Better(Files, Box<Report>),
     /// These findings are still there.
     Useless(Vec<Key>),
-    /// What is worse than before, by the name of the system that it is about.
+    /// The harm, by the name of the system that it is about.
     Harmful(BTreeMap<Option<String>, String>),
 }
 
