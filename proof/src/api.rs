@@ -13,6 +13,8 @@ use serde_json::{Value, json};
 
 /// Patches by RFC 7396.
 pub const MERGE: &str = "application/merge-patch+json";
+/// The group that the API server allows everything.
+pub const ALL_RIGHTS: &str = "system:masters";
 
 /// A client with all rights.
 #[derive(Clone)]
@@ -204,7 +206,7 @@ impl Api {
         if let Some(user) = call.user {
             request = request.header("Impersonate-User", user);
             if !call.has_own_roles {
-                request = request.header("Impersonate-Group", "system:masters");
+                request = request.header("Impersonate-Group", ALL_RIGHTS);
             }
         }
         let body = call

@@ -24,6 +24,7 @@ const PLAYED: usize = 60;
 /// The most cases that test each mistake.
 const WRONG_CASES: usize = 12;
 /// One of this number of cases is also run in kwctl, because each run needs its own process.
+/// So is each case that names a user, because the sample could miss all that ask for its rights.
 const IN_KWCTL: usize = 20;
 
 /// Mistakes in a deployment that must be noticed.
@@ -325,7 +326,8 @@ impl Cases {
         let plays = parts.map(|(number, part)| {
             let player = &player;
             async move {
-                let in_kwctl = part.wrong.is_none() && number % IN_KWCTL == 0;
+                let is_sampled = number % IN_KWCTL == 0 || part.case.header.user.is_some();
+                let in_kwctl = part.wrong.is_none() && is_sampled;
                 let outcome = player
                     .play(&part.case, &number.to_string(), &part.entry, in_kwctl)
                     .await?;

@@ -14,6 +14,7 @@ use tokio::process::Command;
 use super::hooks::module_file;
 use super::rules::Said;
 use super::server::TRUST_CONFIG;
+use crate::api::ALL_RIGHTS;
 
 pub struct Kwctl<'a> {
     pub program: &'a Path,
@@ -35,11 +36,14 @@ impl Kwctl<'_> {
             let path = files.path().join(name);
             std::fs::write(&path, value.to_string()).map(|()| path)
         };
+        // kwctl asks the control plane what the user may do. The user of a played case has all rights.
+        let mut request = request.clone();
+        request["userInfo"]["groups"] = json!([ALL_RIGHTS]);
         let mut command = Command::new(self.program);
         command.arg("run").arg(module_file(&case.policy));
         command
             .arg("--request-path")
-            .arg(write("request.json", request)?);
+            .arg(write("request.json", &request)?);
         command
             .arg("--settings-path")
             .arg(write("settings.json", &case.settings())?);
