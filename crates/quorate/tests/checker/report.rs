@@ -66,7 +66,7 @@ fn the_reports_are_as_written() {
         ("markdown", &["map --format markdown"]),
         (
             "explain",
-            &["explain data-beside-volume", "explain non-root"],
+            &["explain data-beside-volume", "explain non-root", "policies"],
         ),
         (
             "require",

@@ -1,9 +1,9 @@
-//! The page of a finding for a terminal.
+//! The page of a finding, and the lists of findings and policies, for a terminal.
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::explain::{ANY, Explanation};
-use crate::output::report::screen::{BOLD, CYAN, Screen, View};
+use crate::output::report::screen::{BOLD, CYAN, Screen, View, padded};
 
 impl Explanation {
     /// Returns the explanation for a pipe or a file.
@@ -45,6 +45,18 @@ impl Explanation {
             view,
         )
     }
+}
+
+/// Returns the list of the policies, each with what it ensures.
+pub fn policies(view: View) -> String {
+    let names = builtin::POLICIES.iter().map(|policy| policy.name.len());
+    let indent = names.max().unwrap_or_default() + 2;
+    let mut screen = Screen::new(view);
+    for policy in builtin::POLICIES {
+        let line = padded(policy.name, indent) + policy.explanations.about;
+        screen.wrap(0, indent, &line);
+    }
+    screen.into_text()
 }
 
 /// Returns Markdown as wrapped text. A link to another page of the manual is followed by its address.

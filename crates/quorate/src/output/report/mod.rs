@@ -27,5 +27,6 @@ mod screen;
 mod text;
 mod title;
 
+pub use explanation::policies;
 pub use screen::View;
 pub use text::safe;

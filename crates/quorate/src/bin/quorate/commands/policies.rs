@@ -3,18 +3,11 @@
 use std::io::Write;
 
 use anyhow::Result;
+use quorate::report;
 
-use crate::terminal::print;
+use crate::args::Color;
+use crate::terminal::{print, view};
 
 pub(crate) fn run() -> Result<u8> {
-    let width = builtin::POLICIES
-        .iter()
-        .map(|policy| policy.name.len())
-        .max()
-        .unwrap_or_default();
-    print(|out| {
-        builtin::POLICIES.iter().try_for_each(|policy| {
-            writeln!(out, "{:width$}  {}", policy.name, policy.explanations.about)
-        })
-    })
+    print(|out| out.write_all(report::policies(view(Color::Auto, false)).as_bytes()))
 }
